@@ -4,7 +4,7 @@
 import { existsSync } from "node:fs";
 import { CJK_FONT, TEST_BROWSER } from "../support/chromium.ts";
 import { newer } from "../support/newer_etcd.ts";
-import { CPP_JSON_HEADER, DEBIAN_CRATES, has } from "../support/programs.ts";
+import { CPP_JSON_HEADER, DEBIAN_CRATES, ETCD3GW, has } from "../support/programs.ts";
 
 // deno-fmt-ignore
 const PROGRAMS = [
@@ -19,6 +19,7 @@ export function missingPrerequisites(): readonly string[] {
     "Noto Sans CJK": CJK_FONT,
     "nlohmann/json": CPP_JSON_HEADER,
     "Debian's serde crates": DEBIAN_CRATES,
+    "python3-etcd3gw": ETCD3GW,
   };
   return [
     ...PROGRAMS.filter((program) => !has(program)),

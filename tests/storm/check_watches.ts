@@ -1,5 +1,5 @@
 // A watch delivers the history of its keys in order, without gaps or repeats, and never splits a revision. A
-// progress report comes only after all events up to its revision, and never goes back.
+// header, also that of a progress report, covers exactly the events so far, and never goes back.
 
 import type { Violation } from "./check.ts";
 import { contains, type StormRecord, type Watch, type WatchEvent } from "./record.ts";
@@ -31,7 +31,7 @@ export function* checkWatches(record: StormRecord, history: WatchedHistory): Gen
   }
 }
 
-function firstViolation({ span, start, replies }: Watch, context: Context): Violation | null {
+function firstViolation({ span, start, replies, isAtEtcd }: Watch, context: Context): Violation | null {
   const { history, compactedAt, droppable } = context;
   let next = start;
   for (const { atMs, revision, events, compacted } of replies) {
@@ -46,7 +46,7 @@ function firstViolation({ span, start, replies }: Watch, context: Context): Viol
       };
     }
     const due: WatchEvent[] = [];
-    for (const end = events.at(-1)?.kv.mod ?? revision; next <= end; next++) {
+    for (const end = isAtEtcd ? events.at(-1)?.kv.mod ?? revision : revision; next <= end; next++) {
       const delivered = history.at(next)?.events;
       if (delivered === undefined) {
         return { kind: "history", text: `passed revision ${next}, which none delivered` };

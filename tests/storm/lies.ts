@@ -66,6 +66,10 @@ export const LIES: Readonly<Record<string, Lie>> = {
     const { replies } = secondWatch(record);
     replies.splice(0, Infinity, { ...replies.at(-1)!, events: [] });
   }],
+  "a header ahead of its events": ["wrongEvents", (record) => {
+    const { replies } = secondWatch(record);
+    replies.splice(0, Infinity, { ...replies[0]!, revision: replies.at(-1)!.revision });
+  }],
   "a progress report that goes back": ["progressBack", (record) => {
     const { replies } = secondWatch(record);
     replies.push({ ...replies.at(-2)!, events: [] });

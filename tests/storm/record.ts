@@ -75,6 +75,8 @@ export interface Watch {
   readonly span: Span;
   readonly start: number;
   readonly replies: WatchReply[];
+  /** Its member is a real etcd, whose headers may run ahead of their events. */
+  isAtEtcd?: boolean;
 }
 
 export interface Lease {

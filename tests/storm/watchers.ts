@@ -60,6 +60,7 @@ async function follow(
 ): Promise<void> {
   // Older releases of etcd report progress ahead of a watch's events.
   const asksProgress = watch.member >= session.options.etcdCount;
+  watch.isAtEtcd = !asksProgress;
   const stream = session.client(watch.member).stream(WatchService.method.watch, (response) => {
     if (response.created && !response.canceled) return;
     const reply = replyOf(response);

@@ -8,6 +8,9 @@ import { install, reportSkipped } from "./skipped.ts";
 /** Where Debian's packages put crates. The Rust starter needs two of them, and a test downloads nothing. */
 export const DEBIAN_CRATES = "/usr/share/cargo/registry";
 export const CPP_JSON_HEADER = "/usr/include/nlohmann/json.hpp";
+/** Only this Python finds Debian's Python packages. */
+export const DEBIAN_PYTHON = "/usr/bin/python3";
+export const ETCD3GW = "/usr/lib/python3/dist-packages/etcd3gw";
 
 /**
  * A pseudo-program to list for tests that read /proc, or listen on loopback addresses other than 127.0.0.1.

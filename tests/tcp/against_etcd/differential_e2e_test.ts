@@ -103,7 +103,12 @@ const FIXED_SEED = 20_260_704;
 const FRESH_SEED = crypto.getRandomValues(new Uint32Array(1))[0]!;
 const SEED = FLAGS.seed ?? (FLAGS.fresh ? FRESH_SEED : FIXED_SEED);
 
-for (const [what, play] of [["a random script", playKeys], ["a script of users", playUsers]] as const) {
+for (
+  const [what, play] of [["a random script", playKeys], ["a script of users", playUsers], [
+    "watches of large values",
+    playLargeValues,
+  ]] as const
+) {
   etcdTest(`a member answers ${what} as a real etcd does`, async (directory) => {
     // Password hashing is slow by design, and that cost is not tested here.
     const extra = ["--bcrypt-cost", "4"];
@@ -193,6 +198,35 @@ async function playKeys(seed: number, sides: Sides, differences = DIFFERENCES): 
   // Many at once: etcd serves the watches that are behind only ten times a second.
   const watches = Array.from({ length: WATCH_COUNT }, () => randomWatch(prng, { from, to }));
   await Promise.all(watches.map((watch) => compareWatch(endpoints, watch, theirs!)));
+}
+
+/** A history that takes several responses, with and without previous values. */
+async function playLargeValues(seed: number, sides: Sides): Promise<void> {
+  const prng = new Prng(seed), endpoints = [sides[0].endpoint, sides[1].endpoint] as const;
+  let to = 1;
+  for (let count = 0; count < 30; count++) {
+    const key = btoa(prng.pick(["a", "ab", "b", "c"]));
+    const [path, request] = count % 6 === 5
+      ? ["deleterange", { key, range_end: btoa("d") }]
+      : ["put", { key, value: btoa("x".repeat(prng.pick([10, 100_000, 330_000]))) }];
+    for (const endpoint of endpoints) {
+      const response = await fetch(`http://${endpoint}/v3/kv/${path}`, {
+        method: "POST",
+        body: JSON.stringify(request),
+      });
+      to = Number((await response.json()).header.revision);
+    }
+  }
+  const history = await historyOf(endpoints[0], 2, to);
+  const all = { key: btoa("a"), range_end: btoa("d"), start_revision: 2 };
+  const watches = [all, { ...all, prev_kv: true }, {
+    ...all,
+    prev_kv: true,
+    fragment: true,
+    watch_id: "9223372036854775806",
+  }];
+  watches.push(...Array.from({ length: 6 }, () => randomWatch(prng, { from: 2, to })));
+  await Promise.all(watches.map((watch) => compareWatch(endpoints, watch, history)));
 }
 
 async function playUsers(seed: number, sides: Sides): Promise<void> {

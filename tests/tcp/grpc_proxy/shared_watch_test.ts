@@ -46,26 +46,34 @@ Deno.test("a watch that has lost its member takes no client that watches from no
   assert.equal(running.watch.join(client()), false);
 });
 
-/** A proxy before one upstream watch. Each client watches the key "k", and collects its progress reports. */
+/** A proxy before upstream watches that the test answers. Each client watches the key "k", and collects its progress reports. */
 function proxy() {
   const upstream: GrpcListener[] = [];
   const channel = {
     open: (_: string, listener: GrpcListener) => (upstream.push(listener), { send() {}, cancel() {} }),
   };
   const [, method] = new WatchService(channel as never, new Namespace(utf8(""))).method;
-  const answer = (fields: object) =>
-    upstream[0]!.onMessage(toBinary(WatchResponseSchema, create(WatchResponseSchema, fields)));
-  const connect = (startRevision: bigint) => {
-    const reports: bigint[] = [];
+  const answer = (fields: object, at = 0) =>
+    upstream[at]!.onMessage(toBinary(WatchResponseSchema, create(WatchResponseSchema, fields)));
+  const connect = (startRevision: bigint, options = {}) => {
+    const reports: bigint[] = [], responses: WatchResponse[] = [];
     const send = (response: { toBytes(): Uint8Array }) => {
-      const { created, header }: WatchResponse = fromBinary(WatchResponseSchema, response.toBytes());
-      if (!created) reports.push(header!.revision);
+      const decoded = fromBinary(WatchResponseSchema, response.toBytes());
+      if (decoded.created) return;
+      responses.push(decoded);
+      reports.push(decoded.header!.revision);
     };
     const call = method.open({ send, end() {} } as never, new Map()) as OpenCall;
     const ask = (requestUnion: never) =>
       call.receive(toBinary(WatchRequestSchema, create(WatchRequestSchema, { requestUnion })));
-    ask({ case: "createRequest", value: { key: utf8("k"), startRevision, progressNotify: true } } as never);
-    return { reports, askProgress: () => ask({ case: "progressRequest", value: {} } as never) };
+    const watch = (value: object) => ask({ case: "createRequest", value } as never);
+    watch({ key: utf8("k"), startRevision, progressNotify: true, ...options });
+    return {
+      reports,
+      responses,
+      watch,
+      askProgress: () => ask({ case: "progressRequest", value: {} } as never),
+    };
   };
   return { answer, connect };
 }
@@ -84,4 +92,43 @@ Deno.test("the proxy reports no progress from before a watch's start, and none t
   }
 
   assert.deepEqual([early.reports, late.reports], [[5n, 5n, 9n, 9n], [9n, 9n]]);
+});
+
+Deno.test("the proxy reports no progress of a stream over the events that a newer watch still lacks", () => {
+  const { answer, connect } = proxy();
+  const client = connect(0n);
+  answer({ created: true, header: { revision: 9n } });
+  client.askProgress();
+  client.watch({ key: utf8("other"), startRevision: 2n });
+  answer({ created: true, header: { revision: 9n } }, 1);
+
+  answer({ watchId: -1n, header: { revision: 9n } });
+  assert.deepEqual(client.reports, []);
+  client.askProgress();
+  for (const at of [0, 1]) answer({ watchId: -1n, header: { revision: 9n } }, at);
+  assert.deepEqual(client.reports, [9n]);
+});
+
+Deno.test("the proxy packs etcd's large response again for each client, with headers that cover only its events", () => {
+  const { answer, connect } = proxy();
+  const clients = [{}, { prevKv: true }, { prevKv: true, fragment: true }].map((options) =>
+    connect(2n, options)
+  );
+  const prevKv = { key: utf8("k"), value: new Uint8Array(400_000) };
+  const events = [2n, 3n, 4n, 4n, 4n, 5n].map((modRevision) => ({
+    kv: { key: utf8("k"), modRevision },
+    prevKv,
+  }));
+
+  answer({ created: true, header: { revision: 99n } });
+  answer({ header: { revision: 99n }, events });
+
+  assert.deepEqual(
+    clients.map(({ responses }) =>
+      responses.map(({ header, events, fragment }) =>
+        `${events.length} to ${header!.revision}${fragment ? "…" : ""}`
+      )
+    ),
+    [["6 to 5"], ["2 to 3", "3 to 4", "1 to 5"], ["2 to 3", "2 to 4…", "1 to 4", "1 to 5"]],
+  );
 });

@@ -7,6 +7,7 @@ import type { ReleaseName } from "#core/member/release.ts";
 import { jsonTexts, type LargeMessage } from "#core/member/wire/large_message.ts";
 import type { WireResponse } from "#core/member/wire/rpc.ts";
 import { AWAITED_BYTES_MIN, SerialQueue } from "../net/serial_queue.ts";
+import { CHUNK_BYTES_MAX } from "../net/whole_lines.ts";
 import { afterIo } from "../turns.ts";
 import type { ApiHost } from "./api_host.ts";
 
@@ -82,7 +83,10 @@ function writeHead(response: http.ServerResponse, status: number): void {
   response.flushHeaders();
 }
 
-/** The responses of a stream: lines of {"result":{…}}. */
+/**
+ * The responses of a stream: lines of {"result":{…}}. As in etcd, each is one HTTP chunk, because clients such as
+ * Python's etcd3gw parse chunk by chunk. Only a line beyond `CHUNK_BYTES_MAX` is sent in parts.
+ */
 export class ResultLines {
   readonly #response: http.ServerResponse;
   readonly #queue = new SerialQueue();
@@ -102,9 +106,8 @@ export class ResultLines {
         else this.#response.once("drain", onDone);
         return;
       }
-      this.#response.write('{"result":');
-      writeTexts(this.#response, jsonTexts(value.large), () => {
-        this.#response.write("}\n", onWritten);
+      writeTexts(this.#response, chunksOfLine(value.large), () => {
+        onWritten();
         onDone();
       });
     });
@@ -120,12 +123,30 @@ export class ResultLines {
   }
 }
 
+/** The chunks of a large response's line. While the first is gathered, each step gives an empty text. */
+function* chunksOfLine(message: LargeMessage): Generator<string> {
+  const texts = jsonTexts(message);
+  // The parts are taken out as they are joined, so that a stalled client holds them only once.
+  const parts = ['{"result":'];
+  let length = 0;
+  for (const text of texts) {
+    parts.push(text);
+    length += text.length;
+    if (length > CHUNK_BYTES_MAX) {
+      yield parts.splice(0).join("");
+      yield* texts;
+    } else yield "";
+  }
+  parts.push("}\n");
+  yield parts.splice(0).join("");
+}
+
 /** Writes one text after the other, as fast as the client reads them. */
 function writeTexts(response: http.ServerResponse, texts: Iterator<string>, onDone: () => void): void {
   const { done, value } = texts.next();
   if (done) return onDone();
   // Write strings: for a stalled client, buffered bytes would take twice as much memory.
-  const isTaken = response.write(value);
+  const isTaken = value === "" || response.write(value);
   // Yield after "drain" too, because it can fire before any other work has run.
   const proceed = () =>
     afterIo(() => {

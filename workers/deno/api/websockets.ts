@@ -8,8 +8,8 @@ import type net from "node:net";
 // @ts-types="@types/ws"
 import type { WebSocket } from "ws";
 import { httpExchange } from "../net/http_exchange.ts";
+import { LINE_END, WholeLines } from "../net/whole_lines.ts";
 
-const LINE_END = 0x0a;
 /** Allows the largest message in fragments of a few dozen bytes. */
 const FRAGMENT_COUNT_MAX = 1 << 18;
 
@@ -44,18 +44,15 @@ function exchangeOn(connection: WebSocket, { url = "/", headers, socket }: http.
     headers: { ...headers, ...(authorization && { authorization }) },
   };
   const sendText = (line: Buffer) => connection.send(line, { binary: false });
-  let rest: Buffer = Buffer.alloc(0);
+  const lines = new WholeLines();
   return httpExchange(head, {
     sendHead: () => {},
     send: (bytes, onSent) => {
-      rest = Buffer.concat([rest, bytes]);
-      for (let at = 0; (at = rest.indexOf(LINE_END)) >= 0; rest = rest.subarray(at + 1)) {
-        sendText(rest.subarray(0, at));
-      }
+      for (const line of lines.add(bytes)) sendText(line.subarray(0, -1));
       socket.writableNeedDrain ? socket.once("drain", onSent) : onSent();
     },
     end: () => {
-      if (rest.length > 0) sendText(rest);
+      if (lines.heldBytes > 0) sendText(lines.takeRest());
       connection.close(1000);
     },
     // After an error, ws has already begun to close, with a code that says why.

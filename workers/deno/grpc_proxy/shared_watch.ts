@@ -32,8 +32,7 @@ export interface WatchSpan {
 export interface WatchListener {
   readonly startRevision: bigint;
   onCreated(header: ResponseHeader): void;
-  /** @param bytes the size of the message with these events. */
-  onEvents(header: ResponseHeader, events: readonly Event[], bytes: number): void;
+  onEvents(header: ResponseHeader, events: readonly Event[]): void;
   onProgress(header: ResponseHeader): void;
   /** It has joined but cannot be created here, and needs another watch. */
   onTurnedAway(): void;
@@ -146,7 +145,7 @@ export class SharedWatch {
 
   #open(): GrpcCall {
     this.#call = this.#options.open({
-      onMessage: (bytes) => this.#handleResponse(fromBinary(WatchResponseSchema, bytes), bytes.length),
+      onMessage: (bytes) => this.#handleResponse(fromBinary(WatchResponseSchema, bytes)),
       onStatus: (code, message) => this.#onStreamError(code, message),
     });
     const { key, rangeEnd, startRevision } = this.#span;
@@ -165,7 +164,7 @@ export class SharedWatch {
     );
   }
 
-  #handleResponse(response: WatchResponse, bytes: number): void {
+  #handleResponse(response: WatchResponse): void {
     if (this.#isOver) return;
     const header = response.header ?? this.#header;
     if (response.canceled) {
@@ -180,7 +179,7 @@ export class SharedWatch {
     // A watch from a future revision has no events before it.
     if (this.#nextRevision === null || nextRevision > this.#nextRevision) this.#nextRevision = nextRevision;
     if (last !== undefined) {
-      for (const listener of [...this.#listeners]) listener.onEvents(header, response.events, bytes);
+      for (const listener of [...this.#listeners]) listener.onEvents(header, response.events);
     } else if (response.watchId === WHOLE_STREAM) {
       const requesters = [...this.#progressListeners];
       this.#progressListeners.clear();

@@ -22,6 +22,7 @@ import type { StreamMethod } from "../grpc/grpc_stream.ts";
 import { forwardedHeaders, type Metadata } from "./forwarded_headers.ts";
 import type { Namespace } from "./namespace.ts";
 import { SharedWatch, type WatchListener, WHOLE_STREAM } from "./shared_watch.ts";
+import { packEvents } from "./watch_packing.ts";
 
 /**
  * The limit of unacknowledged bytes per client. Above it, the upstream watch pauses or, if other clients
@@ -199,7 +200,11 @@ class WatchClient implements CallHandler<WatchRequest> {
         asked.delete(shared);
         if (lowest === null || header.revision < lowest.revision) lowest = header;
         const { revision } = lowest;
-        if (asked.size > 0 || [...this.#watches.values()].some((watch) => watch.isBeyond(revision))) return;
+        if (asked.size > 0) return;
+        // A watch may have been created since the request, and still be catching up.
+        for (const watch of this.#watches.values()) {
+          if (watch.isBeyond(revision) || watch.isBefore(revision)) return;
+        }
         this.send({ header: lowest, watchId: WHOLE_STREAM });
       });
     }
@@ -247,7 +252,7 @@ class ClientWatch implements WatchListener {
     this.#client.created();
   }
 
-  onEvents(header: ResponseHeader, events: readonly Event[], bytes: number): void {
+  onEvents(header: ResponseHeader, events: readonly Event[]): void {
     if (this.header === null) return;
     this.header = header;
     const { filters } = this.#request;
@@ -259,7 +264,14 @@ class ClientWatch implements WatchListener {
     const visible = wanted.map((event) =>
       this.#namespace.leaveEvent(event, { withPrevKv: this.#request.prevKv })
     );
-    this.#client.send({ header, watchId: this.id, events: visible }, bytes, this);
+    for (const { events, sizeBytes, fragment } of packEvents(visible, this.#request.fragment)) {
+      const revision = events.at(-1)!.kv!.modRevision;
+      this.#client.send(
+        { header: { ...header, revision }, watchId: this.id, events, fragment },
+        sizeBytes,
+        this,
+      );
+    }
   }
 
   /**
@@ -268,6 +280,11 @@ class ClientWatch implements WatchListener {
    */
   isBeyond(revision: bigint): boolean {
     return revision < this.startRevision || revision < (this.shared?.reportedRevision ?? 0n);
+  }
+
+  /** Whether a progress report at this revision would make the client skip events. */
+  isBefore(revision: bigint): boolean {
+    return this.header !== null && this.shared!.reportedRevision < revision;
   }
 
   onProgress(header: ResponseHeader): void {

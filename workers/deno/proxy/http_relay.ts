@@ -12,6 +12,7 @@ import type { EndpointPool } from "../client/endpoint_pool.ts";
 import { abortRequest } from "../net/abort_request.ts";
 import { detachedServer } from "../net/listen.ts";
 import { readBody } from "../net/read_body.ts";
+import { CHUNK_BYTES_MAX, WholeLines } from "../net/whole_lines.ts";
 import type { Log } from "../process/log.ts";
 import { type Exchange, httpListener } from "../net/http_listener.ts";
 import { ROUTES } from "#workers/routes/routes.js";
@@ -44,6 +45,7 @@ const HOP_HEADERS = new Set([
 ]);
 /** A little more than a member's largest request. */
 const BODY_BYTES_MAX = 4 * 1024 * 1024;
+const WATCH_URL = /^\/v3\w*\/watch($|\?)/;
 
 /** A server without its own port: pass sockets to it by `emit("connection", socket)`. */
 export function createHttpRelay(options: HttpRelayOptions): http.Server {
@@ -155,11 +157,24 @@ function passOn(
       // Send the headers of a watch at once.
       response.flushHeaders();
       answer.on("error", () => response.destroy());
-      answer.pipe(response);
+      if (WATCH_URL.test(request.url ?? "")) pipeLines(answer, response);
+      else answer.pipe(response);
       resolve("answered");
     });
     forward.end(body);
   });
+}
+
+/** Sends each message of a watch as one chunk, as a member does. */
+function pipeLines(answer: http.IncomingMessage, response: http.ServerResponse): void {
+  const lines = new WholeLines();
+  answer.on("data", (bytes: Uint8Array) => {
+    const chunks = lines.add(bytes);
+    if (lines.heldBytes > CHUNK_BYTES_MAX) chunks.push(lines.takeRest());
+    for (const chunk of chunks) if (!response.write(chunk)) answer.pause();
+  });
+  answer.on("end", () => response.end(lines.takeRest()));
+  response.on("drain", () => answer.resume());
 }
 
 function forwardedHeaders(request: http.IncomingMessage, body: Uint8Array): http.OutgoingHttpHeaders {

@@ -1,12 +1,12 @@
 // Watches of every kind over a known history: the expected events of each are computed from the events of one
-// watch over all keys, and both servers must send exactly those.
+// watch over all keys, and both servers must send exactly those. Flotilla must also pack them by its rules.
 
 import assert from "node:assert/strict";
-import type { JsonObject } from "@bufbuild/protobuf";
+import { fromJson, type JsonObject, toBinary } from "@bufbuild/protobuf";
 import type { Prng } from "#core/base/prng.ts";
-
-/** Longest wait for a watch to deliver all its events. */
-const TIMEOUT_MS = 20_000;
+import { RESPONSE_BYTES_MAX } from "#core/member/kv/watch_reading.ts";
+import { WatchResponseSchema } from "#core/member/wire/gen/rpc_pb.ts";
+import { chunksOf } from "../../../support/http_chunks.ts";
 
 interface KeyValue {
   readonly key: string;
@@ -19,8 +19,10 @@ export interface WatchEvent {
   readonly prev_kv?: KeyValue;
 }
 
-/** One line from the gateway, without its header. */
+/** One line from the gateway. */
 interface WatchReport {
+  readonly header: { readonly revision?: string };
+  readonly fragment?: boolean;
   readonly created?: boolean;
   readonly canceled?: boolean;
   readonly compact_revision?: string;
@@ -75,11 +77,14 @@ export async function compareWatch(
   const isWhole = (events: readonly WatchEvent[]) => events.length >= expected.length;
   const [theirs, own] = await Promise.all([etcd, ours].map((endpoint) => watch(endpoint, request, isWhole)));
   const what = `the watch ${JSON.stringify(request)}`;
-  const answers = (reported: readonly WatchReport[]) => reported.filter(({ events }) => events === undefined);
+  const answers = (reported: readonly WatchReport[]) =>
+    reported.filter(({ events }) => events === undefined)
+      .map((report) => ({ ...report, header: report.header.revision }));
   assert.deepEqual(answers(own!), answers(theirs!), what);
   if (theirs!.some(({ canceled }) => canceled)) return;
   assert.deepEqual(eventsOf(theirs!), expected, `${what}, on etcd`);
   assert.deepEqual(eventsOf(own!), expected, what);
+  checkPacking(own!, expected, what);
 }
 
 function matchesWatch(request: JsonObject, { type, kv }: WatchEvent): boolean {
@@ -91,32 +96,44 @@ function matchesWatch(request: JsonObject, { type, kv }: WatchEvent): boolean {
     !filters.includes(type === "DELETE" ? "NODELETE" : "NOPUT");
 }
 
-/** The responses until the watch is cancelled, or until `isWhole` reports that they are complete. */
+/**
+ * The responses until the watch is cancelled, or until `isWhole` reports that they are complete. Each must be one
+ * HTTP chunk.
+ */
 async function watch(
   endpoint: string,
   request: JsonObject,
   isWhole: (events: readonly WatchEvent[]) => boolean,
 ): Promise<readonly WatchReport[]> {
-  const response = await fetch(`http://${endpoint}/v3/watch`, {
-    method: "POST",
-    body: JSON.stringify({ create_request: request }),
-    signal: AbortSignal.timeout(TIMEOUT_MS),
-  });
   const reported: WatchReport[] = [];
-  let text = "";
-  for await (const piece of response.body!.pipeThrough(new TextDecoderStream())) {
-    text += piece;
-    const lines = text.split("\n");
-    text = lines.pop()!;
-    for (const line of lines) {
-      const { header: _header, ...rest } = JSON.parse(line).result;
-      reported.push(rest);
-    }
-    if (reported.some(({ canceled }) => canceled) || (reported.length > 0 && isWhole(eventsOf(reported)))) {
-      break;
-    }
+  for await (const chunk of chunksOf(endpoint, "/v3/watch", { create_request: request })) {
+    // Older releases of etcd give the line's end a chunk of its own.
+    if (chunk === "\n") continue;
+    const report: WatchReport = JSON.parse(chunk).result;
+    reported.push(report);
+    if (report.canceled || (!report.fragment && isWhole(eventsOf(reported)))) break;
   }
   return reported;
+}
+
+/** Flotilla's rules, which are stricter than etcd's. Fragments count as one response. */
+function checkPacking(reported: readonly WatchReport[], expected: readonly WatchEvent[], what: string): void {
+  let events: WatchEvent[] = [], deliveredCount = 0;
+  for (const report of reported.filter(({ created }) => !created)) {
+    events = events.concat(report.events ?? []);
+    if (report.fragment) continue;
+    deliveredCount += events.length;
+    const covered = expected.filter(({ kv }) => Number(kv.mod_revision) <= Number(report.header.revision));
+    assert.equal(
+      covered.length,
+      deliveredCount,
+      `${what}: a header does not cover exactly the events so far`,
+    );
+    const { length } = toBinary(WatchResponseSchema, fromJson(WatchResponseSchema, { ...report, events }));
+    const isOneRevision = events[0]?.kv.mod_revision === events.at(-1)?.kv.mod_revision;
+    assert(length <= RESPONSE_BYTES_MAX || isOneRevision, `${what}: several revisions in ${length} bytes`);
+    events = [];
+  }
 }
 
 function eventsOf(reported: readonly WatchReport[]): readonly WatchEvent[] {

@@ -1,0 +1,47 @@
+// Divides the events that a proxy has received into responses for its client. It cannot pass them on as they came:
+// etcd and older members put any number of bytes into a response, and may give it a header ahead of its events.
+
+import { RESPONSE_BYTES_MAX, RESPONSE_OVERHEAD_BYTES } from "#core/member/kv/watch_reading.ts";
+import type { Event, KeyValue } from "#core/member/wire/gen/kv_pb.ts";
+
+/** Size of a pair in an event without its key and value, at most. It covers the event's own fields too. */
+const PAIR_OVERHEAD_BYTES = 64;
+const EVENTS_BYTES_MAX = RESPONSE_BYTES_MAX - RESPONSE_OVERHEAD_BYTES;
+
+export interface PackedEvents {
+  readonly events: Event[];
+  /** Their size, at most. */
+  sizeBytes: number;
+  /** The next response continues this one's revision. */
+  fragment: boolean;
+}
+
+/** Only a single revision exceeds the limit, and is then split if the client allows fragments. */
+export function packEvents(events: readonly Event[], allowsFragments: boolean): PackedEvents[] {
+  const revisions = Map.groupBy(events, ({ kv }) => kv!.modRevision).values();
+  return pack(revisions).flatMap((packed) => {
+    if (!allowsFragments || packed.sizeBytes <= EVENTS_BYTES_MAX) return packed;
+    const fragments = pack(packed.events.map((event) => [event]));
+    for (const part of fragments.slice(0, -1)) part.fragment = true;
+    return fragments;
+  });
+}
+
+/** Fills responses with whole groups. */
+function pack(groups: Iterable<readonly Event[]>): PackedEvents[] {
+  const responses: PackedEvents[] = [];
+  for (const group of groups) {
+    const sizeBytes = group.reduce((sum, { kv, prevKv }) => sum + sizeOf(kv) + sizeOf(prevKv), 0);
+    let last = responses.at(-1);
+    if (last === undefined || last.sizeBytes + sizeBytes > EVENTS_BYTES_MAX) {
+      responses.push(last = { events: [], sizeBytes: 0, fragment: false });
+    }
+    for (const event of group) last.events.push(event);
+    last.sizeBytes += sizeBytes;
+  }
+  return responses;
+}
+
+function sizeOf(kv: KeyValue | undefined): number {
+  return kv === undefined ? 0 : PAIR_OVERHEAD_BYTES + kv.key.length + kv.value.length;
+}
