@@ -25,6 +25,9 @@ export interface Product {
   start(spec: MemberSpec): MemberProcess;
 }
 
+/** The member to which clients connect. */
+export type Role = "leader" | "follower";
+
 export const FLOTILLA: Product = { name: "flotilla", start: (spec) => MemberProcess.start(spec) };
 export const ETCD: Product = {
   get name() {
@@ -73,8 +76,13 @@ export class BenchCluster {
     });
   }
 
-  async leaderEndpoint(): Promise<string> {
-    return `127.0.0.1:${this.specs[await this.leader()]!.clientPort}`;
+  leaderEndpoint(): Promise<string> {
+    return this.endpointOf("leader");
+  }
+
+  async endpointOf(role: Role): Promise<string> {
+    const at = (await this.leader() + (role === "leader" ? 0 : 1)) % this.specs.length;
+    return `127.0.0.1:${this.specs[at]!.clientPort}`;
   }
 
   /** The store starts at revision 1, and each put adds one. */

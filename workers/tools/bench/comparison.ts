@@ -1,7 +1,8 @@
 // What the benchmarks that compare Flotilla with etcd share: the products, the client and the table of medians.
 
 import { basename, resolve } from "node:path";
-import { BenchCluster, ETCD, FLOTILLA, productOfClone } from "./bench_cluster.ts";
+import { count } from "#core/cluster/sentences/sentences_en.ts";
+import { BenchCluster, ETCD, FLOTILLA, productOfClone, type Role } from "./bench_cluster.ts";
 import { type LoadClient, startGoClient } from "./go_client.ts";
 import { load, PUTS, READS, SERIALIZABLE_READS } from "./load_client.ts";
 
@@ -79,6 +80,31 @@ function summary(values: readonly number[], digits: number): string {
 export function numbersAfter(option: string, otherwise: readonly number[]): readonly number[] {
   const at = Deno.args.indexOf(option);
   return at < 0 ? otherwise : Deno.args[at + 1]!.split(",").map(Number);
+}
+
+/** Whether `--only` lets a case with this name run. */
+export function isChosen(name: string): boolean {
+  const at = Deno.args.indexOf("--only");
+  return at < 0 || name.includes(Deno.args[at + 1]!);
+}
+
+/** How clients reach a cluster. */
+export interface Route {
+  readonly memberCount: number;
+  readonly clientCount: number;
+  readonly role: Role;
+  /** Such as "3 members, 1 client, at a follower". */
+  readonly name: string;
+}
+
+/** At the leader, and at a follower, where most clients of a real cluster connect. */
+export function routesOf(memberCount: number, clientCount: number): Route[] {
+  const name = `${count(memberCount, "member")}, ${count(clientCount, "client")}`;
+  if (memberCount === 1) return [{ memberCount, clientCount, role: "leader", name }];
+  return [
+    { memberCount, clientCount, role: "leader", name: `${name}, at the leader` },
+    { memberCount, clientCount, role: "follower", name: `${name}, at a follower` },
+  ];
 }
 
 /** The first start after a source change builds the bundle, which would distort startup time and memory. */

@@ -7,15 +7,18 @@
 // more CPU time to the servers, and so gives higher ratios.
 //
 //   deno run -A workers/tools/bench/tcp_bench.ts [--seconds 3] [--members 1,3] [--clients 1,16,128]
-//     [--with-etcd] [--light-client]
+//     [--with-etcd] [--light-client] [--only follower]
 
 import { BenchCluster, ETCD } from "./bench_cluster.ts";
 import {
   chooseClient,
+  isChosen,
   numbersAfter,
   print,
   PRODUCTS,
   type Rounds,
+  type Route,
+  routesOf,
   type Row,
   startOnce,
 } from "./comparison.ts";
@@ -48,7 +51,9 @@ async function measure(memberCount: number): Promise<Row[]> {
       { what: `ms from start to ready, ${members}`, digits: 0, rounds: [startMs] },
       { what: `MiB resident, idle, ${members}`, digits: 0, rounds: [idleMiB] },
     ];
-    for (const clientCount of clientCounts) rows.push(...await measureLoad(clusters, clientCount, members));
+    for (const route of clientCounts.flatMap((clientCount) => routesOf(memberCount, clientCount))) {
+      rows.push(...await measureLoad(clusters, route));
+    }
     const putCounts = await evenOutPuts(clusters);
     rows.push({ what: `puts stored, ${members}`, digits: 0, rounds: [putCounts] });
     const loadedMiB = clusters.map((cluster) => cluster.residentMiB());
@@ -65,10 +70,13 @@ async function measure(memberCount: number): Promise<Row[]> {
   }
 }
 
-async function measureLoad(clusters: BenchCluster[], clientCount: number, members: string): Promise<Row[]> {
+async function measureLoad(clusters: BenchCluster[], route: Route): Promise<Row[]> {
+  const { clientCount, role } = route;
   const rows: Row[] = [];
   for (const [what, call] of LOADS) {
-    for (const cluster of clusters) await warmUp(cluster, clientCount, call);
+    const name = `${what}/s, ${route.name}`;
+    if (!isChosen(name)) continue;
+    for (const cluster of clusters) await warmUp(cluster, route, call);
     const perSecond: Rounds = [], p50Ms: Rounds = [], p99Ms: Rounds = [], processorUs: Rounds = [];
     for (let round = 0; round < ROUND_COUNT; round++) {
       for (const figures of [perSecond, p50Ms, p99Ms, processorUs]) figures.push([]);
@@ -76,7 +84,7 @@ async function measureLoad(clusters: BenchCluster[], clientCount: number, member
       const order = clusters.map((_, i) => (i + round) % clusters.length);
       for (const at of order) {
         const cluster = clusters[at]!;
-        const endpoint = await cluster.leaderEndpoint();
+        const endpoint = await cluster.endpointOf(role);
         const before = cluster.processorMs();
         const result = await client.load({ endpoint, clientCount, seconds: seconds! / ROUND_COUNT, call });
         perSecond[round]![at] = result.callsPerSecond;
@@ -85,9 +93,8 @@ async function measureLoad(clusters: BenchCluster[], clientCount: number, member
         processorUs[round]![at] = (cluster.processorMs() - before) * 1000 / result.count;
       }
     }
-    const where = `${members}, ${counted(clientCount, "client")}`;
     rows.push(
-      { what: `${what}/s, ${where}`, digits: 0, rounds: perSecond },
+      { what: name, digits: 0, rounds: perSecond },
       { what: `  p50 ms`, digits: 2, rounds: p50Ms },
       { what: `  p99 ms`, digits: 2, rounds: p99Ms },
       { what: `  µs of server CPU time per request`, digits: 0, rounds: processorUs },
@@ -96,8 +103,12 @@ async function measureLoad(clusters: BenchCluster[], clientCount: number, member
   return rows;
 }
 
-async function warmUp(cluster: BenchCluster, clientCount: number, call: Round["call"]): Promise<void> {
-  const endpoint = await cluster.leaderEndpoint();
+async function warmUp(
+  cluster: BenchCluster,
+  { clientCount, role }: Route,
+  call: Round["call"],
+): Promise<void> {
+  const endpoint = await cluster.endpointOf(role);
   for (let done = 0; done < WARM_UP_CALL_COUNT;) {
     done += (await client.load({ endpoint, clientCount, seconds: 1, call })).count;
     // etcd is compiled already.
