@@ -204,9 +204,9 @@ export class ServerStream extends Http2Stream {
   }
 
   /** Begins the read once the connection has room for a large response. */
-  admitRead(read: Read): void {
+  admitRead({ isSerializable, begin, timeOut }: Read): void {
     this.#isRead = true;
-    this.#connection.reads.enter(this.id, { ...read, begin: () => this.#guard(read.begin) });
+    this.#connection.reads.enter(this.id, { isSerializable, begin: () => this.#guard(begin), timeOut });
   }
 
   /** Call this if the request has timed out for want of a quorum. */

@@ -45,6 +45,7 @@ import { askLeader } from "./leader_requests.ts";
 import { openPeerStream, type PeerStream } from "./peer_stream.ts";
 import { requestPeer } from "./peer_target.ts";
 import { PeerTraffic } from "./peer_traffic.ts";
+import { RepeatedAcks } from "./repeated_acks.ts";
 import type { ResponseHead } from "./response_reader.ts";
 import { type Body, bodyForEtcd, bodyForFlotilla, writeBody } from "./snapshot_transfer.ts";
 import { PeerLeadership } from "./peer_leadership.ts";
@@ -116,6 +117,7 @@ export class PeerLink {
   #batchBytes = 0;
   readonly #appendPace = new AppendPace((append) => this.send(encodeMessage(append)));
   readonly #entryPace: EntryPace | null;
+  readonly #repeatedAcks = new RepeatedAcks();
   /** The stream that this member has dialled. */
   #incoming: PeerStream | null = null;
   /** Heartbeats sent to the peer since it was last heard. */
@@ -199,7 +201,9 @@ export class PeerLink {
   }
 
   send(frame: Uint8Array): void {
-    if (!this.#entryPace?.hold(frame)) this.#send(frame);
+    // A leader that batches its entries is always probing, so it needs every reply.
+    const isWithheld = this.#entryPace?.hold(frame) ?? this.#repeatedAcks.isNeedless(frame, this.connection);
+    if (!isWithheld) this.#send(frame);
   }
 
   #send(frame: Uint8Array): void {
