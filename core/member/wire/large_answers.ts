@@ -2,7 +2,7 @@
 // leases and their keys, and the events of a watch.
 
 import type { JsonObject, JsonValue, MessageInitShape } from "@bufbuild/protobuf";
-import { copyInto } from "../../base/bytes.ts";
+import { copyInto, newBytes } from "../../base/bytes.ts";
 import { Pace, type Steps } from "../../base/steps.ts";
 import { keyBytesOf } from "../kv/key_text.ts";
 import { type LeaseKeysAnswer, storedKeysOf } from "../kv/lease_reader.ts";
@@ -182,11 +182,7 @@ function pairItems(pairs: StoredPairs, field: number): ItemList {
     sizeBytes: pairs.sizeBytes,
     sizeOf: (index) => lengthDelimitedSize(pairs.at(index).sizeBytes(keysOnly)),
     write: (index, into, at) => writePair(pairs.at(index), into, { at, field, keysOnly }),
-    stored: (index) => {
-      if (keysOnly) return null;
-      const { bytes, start, end } = pairs.at(index);
-      return [fieldHead(field, end - start), bytes.subarray(start, end)];
-    },
+    stored: (index) => keysOnly ? null : storedPair(pairs.at(index), field),
     json: (index) => pairJson(pairs.at(index), keysOnly),
   };
 }
@@ -263,6 +259,10 @@ function writePair(record: KvRecord, into: Uint8Array, { at, field, keysOnly = f
   return record.copyInto(into, writeVarint(into, at + 1, record.sizeBytes(keysOnly)), keysOnly);
 }
 
+function storedPair({ bytes, start, end }: KvRecord, field: number): Uint8Array[] {
+  return [fieldHead(field, end - start), bytes.subarray(start, end)];
+}
+
 /** As protobuf's library writes it: without zeros, and with 64-bit integers as strings. */
 function pairJson(record: KvRecord, keysOnly = false): JsonObject {
   const { key, value, createRevision, modRevision, version, lease } = record.kvOf(keysOnly);
@@ -301,18 +301,16 @@ export function eventItems(events: StoredEvents, field: number): ItemList {
     write: (index, into, start) => {
       const { record, previous } = events.at(index);
       into[start] = tagOf(field);
-      let at = writeVarint(into, start + 1, eventBodySize(record, previous));
-      if (record.isDeletion) {
-        into[at++] = EVENT.type << 3;
-        into[at++] = DELETE;
-      }
-      into[at] = tagOf(EVENT.kv);
-      at = record.copyInto(into, writeVarint(into, at + 1, eventPairSize(record)));
-      if (record.isDeletion) {
-        into[at] = MOD_REVISION << 3;
-        at = writeVarint(into, at + 1, record.modRevision);
-      }
+      const at = writeChange(record, into, writeVarint(into, start + 1, eventBodySize(record, previous)));
       return previous === null ? at : writePair(previous, into, { at, field: EVENT.prevKv });
+    },
+    stored: (index) => {
+      const { record, previous } = events.at(index);
+      return [
+        fieldHead(field, eventBodySize(record, previous)),
+        ...(record.isDeletion ? [deletionBytes(record)] : storedPair(record, EVENT.kv)),
+        ...(previous === null ? [] : storedPair(previous, EVENT.prevKv)),
+      ];
     },
     json: (index) => {
       const { record, previous } = events.at(index);
@@ -323,4 +321,24 @@ export function eventItems(events: StoredEvents, field: number): ItemList {
       };
     },
   };
+}
+
+/** Writes an event's kind and its pair. */
+function writeChange(record: KvRecord, into: Uint8Array, start: number): number {
+  let at = start;
+  if (record.isDeletion) {
+    into[at++] = EVENT.type << 3;
+    into[at++] = DELETE;
+  }
+  into[at] = tagOf(EVENT.kv);
+  at = record.copyInto(into, writeVarint(into, at + 1, eventPairSize(record)));
+  if (!record.isDeletion) return at;
+  into[at] = MOD_REVISION << 3;
+  return writeVarint(into, at + 1, record.modRevision);
+}
+
+function deletionBytes(record: KvRecord): Uint8Array {
+  const bytes = newBytes(eventBodySize(record, null));
+  writeChange(record, bytes, 0);
+  return bytes;
 }

@@ -46,8 +46,8 @@ export interface ItemList {
    * @returns the index after it.
    */
   write(index: number, into: Uint8Array, at: number): number;
-  /** A large item's header and its stored bytes, without copying. Returns null if `write` must be used. */
-  stored?(index: number): readonly [before: Uint8Array, bytes: Uint8Array] | null;
+  /** A large item in parts, without a copy of its stored bytes. Returns null if `write` must be used. */
+  stored?(index: number): readonly Uint8Array[] | null;
   json(index: number): JsonValue;
 }
 
