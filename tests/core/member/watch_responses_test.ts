@@ -3,6 +3,8 @@
 import assert from "node:assert/strict";
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { Prng } from "#core/base/prng.ts";
+import { stateFromText, stateToText } from "#core/cluster/timeline/saved_runs/state_text.ts";
+import { Member } from "#core/member/member.ts";
 import { storedEventsOf } from "#core/member/clients/watch_results.ts";
 import { UNACKED_EVENTS_MAX } from "#core/member/clients/watch_server.ts";
 import type { WatchResult } from "#core/member/io.ts";
@@ -172,6 +174,16 @@ Deno.test("a watch that began in the past is not spared, nor does a new one read
   const cancelled = watcher.allResults().filter(({ cancelled }) => cancelled);
 
   assert.deepEqual(cancelled.map(({ watchId }) => watchId), [7, 8]);
+});
+
+Deno.test("kept history is part of a saved cluster", () => {
+  const watcher = stuckWatcher(), { member } = watcher;
+  compact(watcher);
+
+  const { slots } = stateFromText(stateToText({ slots: [{ member: member.instance.capture() }] }));
+  member.instance = Member.restore(member.options, slots[0].member);
+
+  assert.equal(lastOf(watcher).events[0].kind, "delete");
 });
 
 Deno.test("a watch within its budget is spared", () => {

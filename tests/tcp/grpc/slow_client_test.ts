@@ -5,6 +5,7 @@ import { Writable } from "node:stream";
 import { ResultLines } from "#workers/deno/api/json_answers.ts";
 import { GrpcStream } from "#workers/deno/grpc/grpc_stream.ts";
 import { ServerConnection, ServerStream } from "#workers/deno/http2/server_connection.ts";
+import { afterIo } from "#workers/deno/turns.ts";
 
 const VALUE_BYTES = 200_000;
 const stuckSocket = () => new Writable({ write() {} });
@@ -31,6 +32,19 @@ Deno.test("a stuck gRPC stream encodes one large response", () => {
   new GrpcStream({ stream, headers: new Map(), traffic: {} }, { takesMany: true, open });
 
   assert.equal(encodedCountOf(sink.send), 1);
+});
+
+Deno.test("a stuck JSON stream holds one chunk of the responses that are gathered in steps", async () => {
+  const socket = Object.assign(stuckSocket(), { headersSent: true }), lines = new ResultLines(socket);
+  let encodedCount = 0;
+  const items = { count: 5, json: () => (encodedCount += 1, "x".repeat(VALUE_BYTES)) };
+
+  for (let at = 0; at < 16; at++) {
+    lines.write({ large: [{ kind: "items", name: "events", items }] }, () => {});
+  }
+  for (let turn = 0; turn < 50; turn++) await new Promise(afterIo);
+
+  assert.deepEqual([encodedCount, Math.floor(socket.writableLength / VALUE_BYTES)], [5, 5]);
 });
 
 Deno.test("a stuck JSON stream encodes one large response", () => {

@@ -218,6 +218,9 @@ function unpackSlot({ facts, disk, member }: PackedSlot, plan: ClusterPlan, rand
 
 /** Values that can be computed from the log are null. */
 function packMember({ consensus, service, ...rest }: MemberState, hasLog: boolean): PackedMember {
+  if (service.watches.hub.kept !== undefined) {
+    throw new Error("history that is kept for watches does not fit");
+  }
   const { wal, prng: _, lastRoster: __, machine, proposals, ...kept } = consensus;
   const actual = StateMachine.restore(machine).encode();
   const made = replayed(kept.raft.core.log.entries, machine.applied);

@@ -49,5 +49,10 @@ function withKv(slot: Slot, change: (kv: unknown) => unknown): Slot {
   const machine = { ...consensus.machine, kv: change(consensus.machine.kv) as KvStoreState };
   // Large range reads in progress are dropped, as if their responses had been lost.
   const { longReads: _, ...service } = slot.member.service;
+  const { hub } = service.watches;
+  if (hub.kept !== undefined) {
+    const kept = hub.kept.map(({ revision, kv }) => ({ revision, kv: change(kv) as KvStoreState }));
+    service.watches = { ...service.watches, hub: { ...hub, kept } };
+  }
   return { ...slot, member: { ...slot.member, consensus: { ...consensus, machine }, service } };
 }
