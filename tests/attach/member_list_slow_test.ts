@@ -35,7 +35,7 @@ for (const [origin, typedCount] of [["learned", 1], ["typed", 3]] as const) {
 
       members.listed = [1, 2];
       await accountOf(page).getByText("n3 was removed.").waitFor();
-      assert.match(await quorumOf(page), /2 of 2/);
+      await page.locator("header").getByText("Quorum is 2 of 2").first().waitFor();
       members.stopped.add(3);
       const requests = await nextRequests(members);
 

@@ -7,7 +7,6 @@ import { waitOf } from "#web/watch/player/auto_pace.ts";
 import { captionOf } from "#web/watch/player/caption.ts";
 import { Player } from "#web/watch/player/player.svelte.ts";
 import { latestChanges } from "#web/watch/player/steps.ts";
-import { withoutOverlaps } from "#web/watch/stage/message_labels.ts";
 import { paperFields } from "#web/watch/stage/paper_fields.ts";
 import stagedRepair from "#web/watch/story/log_repair.ts";
 import { SimulatedTab } from "../support/simulated_tab/tab.ts";
@@ -59,14 +58,4 @@ Deno.test("an append's box has the paper's fields", async () => {
 
   const fields = paperFields(player.frame.flights.find(({ kind }) => kind === "append")!);
   assert.equal(fields.join(" "), "term,4 prevLogIndex,11 prevLogTerm,3 entries,[] leaderCommit,12");
-});
-
-Deno.test("of two labels that would overlap, the newer message keeps its own", () => {
-  const [old, fresh, apart] = [{ x: 0, y: 0, sentAtMs: 1 }, { x: 20, y: 5, sentAtMs: 9 }, {
-    x: 0,
-    y: 80,
-    sentAtMs: 2,
-  }];
-
-  assert.deepEqual(withoutOverlaps([old, fresh, apart]), [fresh, apart]);
 });

@@ -43,7 +43,9 @@ pageTest("the first ten seconds show an election, and then heartbeats", "site", 
       const flights = [...document.querySelectorAll("[data-flight]")];
       samples.push(
         flights.map((one) =>
-          `${one.getAttribute("data-flight")}:${one.querySelector("[data-label]")?.textContent.trim() ?? ""}`
+          `${one.dataset.flight}:${
+            document.querySelector(`[data-label=${one.dataset.flight}]`)?.textContent.trim() ?? ""
+          }`
         ).join(" "),
       );
     }

@@ -1,44 +1,58 @@
-// Decides which part of the page is notified of a new frame, and when. The stage needs every frame, because
-// messages move there. The logs have more to draw and need fewer updates, because they are read. The two
-// never draw in the same animation frame: when it is the logs' turn, the stage waits for the next.
+// Decides which parts of the page draw a new frame, and when. Messages and timers move without new frames, and
+// the rest is read, so a busy page can let its parts take turns: no two of them draw in one animation frame.
 
-/** Real milliseconds between two updates of the logs: less than it takes to read a cell. */
-const LOGS_MS_MIN = 100;
+export type FramePace =
+  /** All parts draw each frame, in step. */
+  | "together"
+  /** The first part draws each frame, unless it is another's turn. */
+  | "stageFirst"
+  /** Each part draws when it has rested. */
+  | "turns";
+
+/** Real milliseconds between two turns of the first part, and of each other one. */
+const RESTS_MS = { stageFirst: { stage: 0, other: 100 }, turns: { stage: 100, other: 200 } };
+
+interface Part {
+  readonly update: () => void;
+  isBehind: boolean;
+  updatedMs: number;
+}
 
 export class FrameSchedule {
-  readonly #updateStage: () => void;
-  readonly #updateLogs: () => void;
-  #stageWaits = false;
-  #logsWait = false;
-  #wasStage = false;
-  #logsUpdatedMs = Number.NEGATIVE_INFINITY;
-  #request: number | null = null;
+  readonly #parts: readonly Part[];
+  #pace: FramePace = "together";
+  #isRequested = false;
 
-  constructor(updateStage: () => void, updateLogs: () => void) {
-    this.#updateStage = updateStage;
-    this.#updateLogs = updateLogs;
+  /** @param updates that of the stage first. The others draw the frame that the stage has. */
+  constructor(updates: readonly (() => void)[]) {
+    this.#parts = updates.map((update) => ({ update, isBehind: false, updatedMs: -Infinity }));
   }
 
-  /** Called for each new frame. The stage is notified at once, unless it is the logs' turn. */
-  frameArrived(): void {
-    this.#stageWaits = true;
-    this.#logsWait = true;
-    if (this.#request === null) this.#flush(performance.now());
+  frameArrived(pace: FramePace): void {
+    this.#pace = pace;
+    this.#parts[0]!.isBehind = true;
+    if (!this.#isRequested) this.#flush(performance.now());
   }
 
   readonly #flush = (nowMs: number): void => {
-    this.#request = null;
-    const areLogsDue = this.#logsWait && nowMs - this.#logsUpdatedMs >= LOGS_MS_MIN;
-    if (this.#stageWaits && !(areLogsDue && this.#wasStage)) {
-      this.#stageWaits = false;
-      this.#wasStage = this.#logsWait = true;
-      this.#updateStage();
-    } else if (areLogsDue) {
-      this.#logsWait = false;
-      this.#wasStage = false;
-      this.#logsUpdatedMs = nowMs;
-      this.#updateLogs();
+    const due = this.#dueAt(nowMs);
+    // After an update, further frames wait for the next animation frame.
+    this.#isRequested = due.length > 0 || this.#parts.some(({ isBehind }) => isBehind);
+    if (this.#isRequested) requestAnimationFrame(this.#flush);
+    for (const part of due) {
+      if (part === this.#parts[0]) this.#parts.forEach((other) => other.isBehind = true);
+      part.isBehind = false;
+      part.updatedMs = nowMs;
+      part.update();
     }
-    if (this.#stageWaits || this.#logsWait) this.#request = requestAnimationFrame(this.#flush);
   };
+
+  #dueAt(nowMs: number): readonly Part[] {
+    const behind = this.#parts.filter(({ isBehind }) => isBehind);
+    if (this.#pace === "together") return behind.length > 0 ? this.#parts : [];
+    const { stage, other } = RESTS_MS[this.#pace];
+    const restMsOf = (part: Part) => part === this.#parts[0] ? stage : other;
+    const rested = behind.filter((part) => nowMs - part.updatedMs >= restMsOf(part));
+    return rested.sort((a, b) => a.updatedMs - b.updatedMs).slice(0, 1);
+  }
 }

@@ -35,7 +35,8 @@ import { type Topology, topologyOf } from "./topology.ts";
 import { Ticker } from "./stage/ticker.ts";
 import { Player } from "./player/player.svelte.ts";
 import { type Lane, rootOf } from "./player/runs.svelte.ts";
-import { FrameSchedule } from "./frame_schedule.ts";
+import { isCrowded } from "./stage/few_at_once.ts";
+import { type FramePace, FrameSchedule } from "./frame_schedule.ts";
 import { Stage } from "./stage/stage.svelte.ts";
 import type { Scope } from "../app/router.svelte.ts";
 import { hashOf } from "../app/router.ts";
@@ -70,8 +71,8 @@ const FLIGHT_SCALE_MAX = 1 / 9;
 const MEMBER_DEPTH = 3;
 /** Number of one-pixel steps of a timer's hand in an election timeout, which is half a turn. */
 const HAND_STEPS = 135;
-/** Real milliseconds between two pictures of a clock that is too fast to follow. */
-const FAST_FRAME_MS = 100;
+/** Up to this speed, frames are so rare that all parts of the page can draw each of them. */
+const IN_STEP_SCALE_MAX = 1 / 40;
 const FIRST_LEADER_MS_MAX = 20_000;
 
 export class Session {
@@ -104,8 +105,12 @@ export class Session {
   proposal: Proposal | null = $state.raw(null);
   /** The frame that components draw. It and everything derived from it change together, at each redraw. */
   frame: ClusterFrame;
-  /** The frame that the log matrix draws: it catches up with `frame` ten times a second. */
+  /** The frame that the log matrix draws: while parts take turns, it catches up with `frame` later. */
   logFrame: ClusterFrame;
+  /** The same for "What happened", the timeline and the buttons. */
+  accountFrame: ClusterFrame;
+  /** More messages are in flight than a reader can follow. */
+  isCrowded = $state(false);
   /**
    * Parts of the frame that change seldom. They are states, not derived: Svelte checks all that depends on a
    * derived value at each frame, even if it stays equal.
@@ -167,7 +172,7 @@ export class Session {
     this.page = page;
     this.ticker = new Ticker(() => player.now(), {
       calm: () => this.still,
-      idle: () => this.#newest.flights.every(({ kind }) => kind.startsWith("heartbeat")),
+      idle: () => this.isCrowded || this.#newest.flights.every(({ kind }) => kind.startsWith("heartbeat")),
       paused: () => this.clock.paused,
       scale: () => this.#newest.clock.scale,
       creepMs: () => {
@@ -179,6 +184,7 @@ export class Session {
     this.#newest = player.frame;
     this.frame = $state.raw(player.frame);
     this.logFrame = $state.raw(player.frame);
+    this.accountFrame = $state.raw(player.frame);
     this.topology = $state.raw(topologyOf(player.frame));
     this.clock = $state.raw(player.frame.clock);
     this.monitor = new RunMonitor(player, page);
@@ -401,26 +407,27 @@ export class Session {
     return new KeyClient((at, request) => this.request("you", at, request), () => this.#newest);
   }
 
-  /**
-   * Notifies components of new frames: of each one while messages are slow enough to follow, ten times a
-   * second when the clock is faster. Then the members need the processor more than the picture does.
-   */
   #notifyComponents(): void {
-    let timer: ReturnType<typeof setTimeout> | null = null;
-    const schedule = new FrameSchedule(() => this.#updateStage(), () => (this.logFrame = this.frame));
-    const notify = (): void => {
-      timer = null;
-      schedule.frameArrived();
-    };
+    const schedule = new FrameSchedule([
+      () => this.#updateStage(),
+      () => (this.logFrame = this.frame),
+      () => (this.accountFrame = this.frame),
+    ]);
     let last: ClusterFrame | null = null;
     this.player.subscribe((frame) => {
       const hasOnlyAged = frame === last && !frame.clock.paused;
       last = frame;
-      if (timer !== null || (hasOnlyAged && !this.#showsPassingTime)) return;
-      this.ticker.touch();
-      if (isTooFast(frame)) timer = setTimeout(notify, FAST_FRAME_MS);
-      else notify();
+      if (hasOnlyAged && !this.#showsPassingTime) return;
+      const pace = this.#paceOf(frame);
+      if (pace !== "turns") this.ticker.touch();
+      schedule.frameArrived(pace);
     });
+  }
+
+  #paceOf({ clock }: ClusterFrame): FramePace {
+    if (clock.paused) return "together";
+    if (isTooFast({ clock }) || untrack(() => this.isCrowded)) return "turns";
+    return clock.scale <= IN_STEP_SCALE_MAX ? "together" : "stageFirst";
   }
 
   /** Whether a chart or a countdown may be on the page. Messages and timers move without new frames. */
@@ -430,6 +437,7 @@ export class Session {
 
   #updateStage(): void {
     this.frame = this.#newest;
+    this.isCrowded = isCrowded(this.#newest, this.isCrowded);
     this.topology = keepEqual(this.topology, topologyOf(this.#newest));
     if (this.clock.paused || this.#newest.clock.paused) this.ticker.touch();
     this.clock = this.#newest.clock;
@@ -445,6 +453,7 @@ export class Session {
       this.#hasEntered = false;
       untrack(() => this.#updateStage());
       this.logFrame = this.#newest;
+      this.accountFrame = this.#newest;
     }
     if (frame.members.length === 0) return;
     // An attached cluster reports too little for invariant checks.

@@ -4,7 +4,7 @@
 
 import type { MemberId, Term } from "../../base/ids.ts";
 import type { ClusterFrame, Flight, HostedMember } from "./frame.ts";
-import { type LinkQuality, linkState } from "../network/links.ts";
+import { connectedGroups, type LinkQuality, type LinkState, linkState } from "../network/links.ts";
 import { ETCD_TIMING, TEACHING_TIMING, type Timing } from "../../member/options.ts";
 import { answersTo, isUp, type Quorum, quorumIn } from "./quorum.ts";
 import { Failure } from "../../base/reason.ts";
@@ -86,42 +86,32 @@ export interface Group {
 
 export interface Connectivity extends Pick<Quorum, "voterCount" | "needed"> {
   /**
-   * Members that are connected in both directions, directly or through one another; in member order. The page
-   * draws walls between them. A group can be large and have no quorum.
+   * Members that are connected in both directions, directly or through one another; in member order. A group
+   * can be large and have no quorum.
    */
   readonly groups: readonly Group[];
+  /** The same for links that work in at least one direction. Nothing passes between two sides: a wall is there. */
+  readonly sides: readonly Group[];
   /** The voters that have the quorum; null when it is lost. */
   readonly quorumGroup: Group | null;
 }
 
 export function connectivity(frame: ClusterFrame): Connectivity {
-  const { members, cuts } = frame;
-  const groupOf = members.map((_, index) => index);
-  const find = (index: number): number => {
-    let root = index;
-    while (groupOf[root] !== root) root = groupOf[root]!;
-    return root;
-  };
-  for (let a = 0; a < members.length; a++) {
-    for (let b = a + 1; b < members.length; b++) {
-      if (linkState(cuts, members[a]!.id, members[b]!.id) === "open") {
-        const [low, high] = [find(a), find(b)].sort((x, y) => x - y) as [number, number];
-        groupOf[high] = low;
-      }
-    }
-  }
-  const byRoot = new Map<number, number[]>();
-  members.forEach((_, index) => {
-    const root = find(index);
-    byRoot.set(root, [...(byRoot.get(root) ?? []), index]);
-  });
   const { voterCount, needed, holders } = quorumIn(frame);
   return {
-    groups: [...byRoot.values()].map((indexes) => ({ indexes })),
+    groups: groupsLinked(frame, (state) => state === "open"),
+    sides: groupsLinked(frame, (state) => state !== "cut"),
     voterCount,
     needed,
     quorumGroup: holders.length === 0 || frame.reported?.hasLeader === false ? null : { indexes: holders },
   };
+}
+
+function groupsLinked({ members, cuts }: ClusterFrame, counts: (state: LinkState) => boolean): Group[] {
+  const isLinked = (a: number, b: number) => counts(linkState(cuts, members[a]!.id, members[b]!.id));
+  return connectedGroups([...members.keys()], isLinked)
+    .map((indexes) => ({ indexes: indexes.sort((a, b) => a - b) }))
+    .sort((a, b) => a.indexes[0]! - b.indexes[0]!);
 }
 
 /** The running leader of the highest term, whether or not it still has a quorum. */

@@ -26,6 +26,8 @@ export type Situation =
     readonly size: number;
     /** The voters in contact with the leader, itself included; null if all are. */
     readonly reach: { readonly count: number; readonly of: number } | null;
+    /** Those of them that have a full disk, and so do not count towards its quorum. */
+    readonly full?: readonly string[];
   }
   | {
     readonly kind: "stale";
@@ -62,7 +64,7 @@ export type Situation =
 
 export function situationOf(frame: ClusterFrame): Situation {
   const { members } = frame;
-  const { lostBecause, needed, voterCount, isJoint, holders } = quorumIn(frame);
+  const { lostBecause, needed, voterCount, isJoint } = quorumIn(frame);
   if (lostBecause === "starting") return { kind: "starting" };
   if (lostBecause !== null && isJoint) return { kind: "noJointQuorum" };
   if (frame.plan.broken === "oneChangeAtATime" && frame.plan.literal !== undefined) {
@@ -94,13 +96,19 @@ export function situationOf(frame: ClusterFrame): Situation {
   if (lostBecause !== null) return { kind: "noQuorum", needed, size: voterCount };
   const leader = workingLeader(frame);
   if (leader?.view) {
-    const reach = holders.length < voterCount ? { count: holders.length, of: voterCount } : null;
+    const { count, peerCount } = answersTo(frame, leader);
+    const reach = count < peerCount ? { count: voterCount - peerCount + count, of: voterCount } : null;
+    const full = members.filter((one) =>
+      one.disk?.full && isUp(one) && isVoter(frame, one) &&
+      linkState(frame.cuts, leader.id, one.id) === "open"
+    );
     return {
       kind: "leads",
       name: leader.name,
       term: leader.view.term,
       size: currentMembers(frame).length,
       reach,
+      ...(full.length > 0 && { full: full.map(({ name }) => name) }),
     };
   }
   const next = nextToTimeOut(frame);

@@ -8,7 +8,10 @@ import { ringLayout } from "#web/kit/geometry/ring_layout.ts";
 import type { RingReading } from "#web/watch/stage/geometry/rings.ts";
 import type { IncidentsStrings } from "./en.ts";
 import MemberDisc from "#web/watch/stage/MemberDisc.svelte";
-import MemberLabel from "#web/watch/stage/MemberLabel.svelte";
+import { pageMeasure } from "#web/watch/stage/words/measure_text.svelte.ts";
+import { placeWords } from "#web/watch/stage/words/place_words.ts";
+import StageWords from "#web/watch/stage/words/StageWords.svelte";
+import type { MemberFacts } from "#web/watch/stage/words/word.ts";
 import QuorumArea from "#web/watch/stage/QuorumArea.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 
@@ -52,6 +55,18 @@ const quorumPlaces = $derived.by(() => {
     ? led.map(({ at }) => layout.places[at]!)
     : [];
 });
+const measure = pageMeasure(page);
+const words = $derived.by(() => {
+  const facts = members.map(({ name }, at): MemberFacts => {
+    const role = roles[at]!;
+    return {
+      name,
+      role: [page.text.roles[role]],
+      standing: role === "leader" || role === "follower" ? role : "other",
+    };
+  });
+  return placeWords({ members: facts }, { width: WIDTH, height, form: "embed", layout }, measure.current);
+});
 function readingOf({ view }: RingMember): RingReading | null {
   if (view === null) return null;
   const heard = new Map(view.progress.map(({ peer, heardTicksAgo }) => [peer, heardTicksAgo]));
@@ -88,17 +103,8 @@ function readingOf({ view }: RingMember): RingReading | null {
         reading={readingOf(member)}
         votes={[]} />
     </g>
-    <MemberLabel
-      place={layout.places[at]!}
-      discRadius={layout.discRadius}
-      scale={layout.scale}
-      form="embed"
-      name={member.name}
-      {role}
-      note={null}
-      crowded={members.length > 5}
-      centreX={layout.centre.x} />
   {/each}
+  <StageWords {words} names={members.map(({ name }) => name)} />
 </svg>
 
 <style>

@@ -71,7 +71,7 @@ pageTest(
     await page.evaluate(() =>
       flotilla.link("infra2", "infra3", { lossPerMille: 400, duplicatePerMille: 300 })
     );
-    await drawingOf(page).getByText("−40% ×2").waitFor();
+    await drawingOf(page).getByText("40% loss, 30% duplicates").waitFor();
     // With one slow link and one lossy link, a leader can lose its quorum, and a write can fail.
     for (const value of ["1", "2", "3"]) {
       await assertShown(
@@ -88,9 +88,9 @@ pageTest(
     await page.evaluate(() => flotilla.elect(flotilla.members().find(({ role }) => role !== "leader")!.name));
     await page.waitForFunction(() => flotilla.run().kind === "run");
     await page.evaluate(() => flotilla.resumeClock());
-    await drawingOf(page).getByText("−40% ×2").waitFor();
+    await drawingOf(page).getByText("40% loss, 30% duplicates").waitFor();
     await page.evaluate(() => flotilla.heal());
-    await drawingOf(page).getByText("−40% ×2").waitFor({ state: "detached" });
+    await drawingOf(page).getByText("40% loss, 30% duplicates").waitFor({ state: "detached" });
     await page.waitForFunction(() => new Set(flotilla.members().map(({ hash }) => hash)).size === 1);
   },
 );

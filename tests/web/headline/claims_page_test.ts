@@ -56,7 +56,7 @@ pageTest("a disk that was wiped is empty wherever it is shown", "site", async ({
 
   await page.evaluate((name) => flotilla.wipe(name), name);
 
-  await drawingOf(page).getByText("its disk is empty").waitFor();
+  await drawingOf(page).getByText("disk wiped").waitFor();
   await page.locator(`[data-member=${name}][data-commit="0"][data-term="0"]`).waitFor();
   await page.locator(".matrix").getByText("3/3").first().waitFor({ state: "detached" });
   await expect(page.locator(".matrix").getByText("2/3")).not.toHaveCount(0);

@@ -22,7 +22,7 @@ import {
   timerRemaining,
 } from "#web/watch/stage/geometry/rings.ts";
 import { nextSpeed } from "#web/watch/player/speeds.ts";
-import { groupOutline, ringRun, wallsBetween, waterLabelPlace } from "#web/kit/geometry/wall.ts";
+import { groupOutline, ringRun, wallsBetween } from "#web/kit/geometry/wall.ts";
 
 const BOXES: readonly { readonly width: number; readonly height: number; readonly form: StageForm }[] = [
   { width: 492, height: 520, form: "large" },
@@ -159,7 +159,7 @@ Deno.test("a group of one, two or many has an outline that a thick stroke turns 
   }
 });
 
-Deno.test("more than four messages on one link in one direction become one mark with a count", () => {
+Deno.test("more than four messages on one link in one direction become one stacked mark", () => {
   const flight = (messageId: string, from: string, to: string) => ({ messageId, from, to, dropped: false });
   const flights = Array.from({ length: 5 }, (_, at) => flight(String(at), "a", "b"));
 
@@ -198,19 +198,4 @@ Deno.test("the keys step through the list of speeds", () => {
 Deno.test("a point on a circle is found clockwise from the east", () => {
   const { x, y } = pointAt({ x: 10, y: 10 }, 5, 90);
   assert.deepEqual([Math.round(x), Math.round(y)], [10, 15]);
-});
-
-Deno.test("the quorum label is omitted where members or a partition are in the way", () => {
-  const fitsOn = (height: number, water: readonly number[], others: readonly number[]) => {
-    const layout = ringLayout(5, { width: 1280, height, form: "tablet" });
-    const places = water.map((index) => layout.places[index]!);
-    const walls = wallsBetween(layout, [water, others]);
-    const label = waterLabelPlace({ places, pad: WATER_PAD * layout.scale, labelWidth: 88 }, layout, walls);
-    return label !== null;
-  };
-
-  assert.equal(fitsOn(520, [0, 1, 4], [2, 3]), true);
-  assert.equal(fitsOn(520, [1, 2, 3, 4], [0]), true);
-  assert.equal(fitsOn(360, [0, 1, 4], [2, 3]), false, "the wall runs along the shore");
-  assert.equal(fitsOn(360, [1, 2, 3, 4], [0]), false, "the two lowest discs are close together");
 });

@@ -16,7 +16,7 @@ pageTest(
     for (
       const [caption, compared, also] of [
         ["do you have entry 11", 11, page.locator("[data-next='12']", { hasText: /next/i })],
-        ["says no", 11, page.locator("[data-label]", { hasText: /^no$/ })],
+        ["says no", 11, page.locator("[data-label]", { hasText: "no: log mismatch" })],
         ["goes back to entry 9", 9, page.locator("[data-next='10']")],
         ["drops x=2 and x=3", 10, page.locator("[data-outcome=discard]")],
       ] as const

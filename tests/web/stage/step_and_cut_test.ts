@@ -26,7 +26,8 @@ pageTest(
     await page.locator("[data-member=infra5]").waitFor();
 
     await page.evaluate(() => flotilla.cut("infra1", "infra2"));
-    await expect(page.locator("[data-cut-wall]")).toHaveText("cut");
+    await expect(page.locator("[data-cut-wall]")).toHaveCount(1);
+    await expect(page.locator("[data-word=cut]")).toHaveText("cut");
 
     await page.evaluate(() =>
       Promise.all([3, 4, 5].map((number) => flotilla.cut("infra1", `infra${number}`)))

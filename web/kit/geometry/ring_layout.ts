@@ -9,9 +9,8 @@ export type LabelSide = "above" | "below" | "left" | "right";
 export interface Place extends Point {
   /** Degrees; see angles.ts. */
   readonly angle: number;
+  /** Where the layout leaves room for its name. */
   readonly labelSide: LabelSide;
-  /** Largest width of the label. Beyond it are words, tools or the stage's edge. CSS pixels. */
-  readonly labelRoom: number;
   /** In the box of a site, where the label is close under the disc. */
   readonly inSite?: true;
 }
@@ -38,7 +37,7 @@ export interface StageBox {
   readonly width: number;
   readonly height: number;
   readonly form: StageForm;
-  /** Pixels at either side that stay free. When left out, the width of labels is not limited. */
+  /** Pixels at either side that stay free. */
   readonly taken?: ReservedSides;
 }
 
@@ -64,9 +63,10 @@ export const LABEL_REACH: Readonly<Record<StageForm, number>> = {
 const LABEL_WIDTH = 116;
 const LABEL_WIDTH_MIN = 96;
 const NAME_WIDTH = 52;
-/** A name above a usual role. A longer role is left out where it does not fit: the disc's badge shows it too. */
+/** A name above a usual role. */
 const STACKED_LABEL_WIDTH = 58;
 const STACKED_LABEL_HEIGHT = 46;
+const LABEL_HEIGHT = 24;
 
 /** The room that labels leave at the sides of a stage. */
 export const STAGE_EDGES: ReservedSides = { left: 6, right: 6 };
@@ -153,6 +153,15 @@ const CROWDED: Partial<Record<StageForm, FormRules>> = {
   embed: { ...FORMS.embed, discRadiusMax: 22, topRoom: 104, bottomRoom: 108 },
 };
 
+/** The room in a stage of this form and size. A stage that is not laid out yet counts as a small one. */
+export function stageBox(
+  form: StageForm,
+  size: { readonly width: number; readonly height: number },
+): StageBox {
+  const box = { width: Math.max(size.width, 200), height: Math.max(size.height, 150), form };
+  return form === "hero" || form === "phone" ? box : { ...box, taken: STAGE_EDGES };
+}
+
 export function ringAngles(memberCount: number): number[] {
   return Array.from({ length: memberCount }, (_, index) => TWELVE_O_CLOCK + (360 / memberCount) * index);
 }
@@ -236,11 +245,7 @@ export function ringLayout(
     // Above the first member there is room only for its label.
     const outer = oneRing * (index === 0 ? 1 : OUTER_SHARE);
     const point = ringPoint({ centre, ringRadius, stretch }, outside.has(index) ? outer : ringRadius, angle);
-    const labelSide = sides[index]!;
-    const labelRoom = taken === undefined
-      ? Infinity
-      : roomOf(labelSide, point.x, reach * scale, box.width, taken);
-    return { x: round(point.x), y: round(point.y), angle, labelSide, labelRoom: round(labelRoom) };
+    return { x: round(point.x), y: round(point.y), angle, labelSide: sides[index]! };
   });
   return { centre, ringRadius, stretch, discRadius, scale, places };
 }
@@ -290,14 +295,6 @@ function rulesFor({ form, width, height }: StageBox, isCrowded: boolean): FormRu
 
 const isBeside = (side: LabelSide): boolean => side === "left" || side === "right";
 
-function roomOf(side: LabelSide, x: number, reach: number, width: number, taken: ReservedSides): number {
-  const left = x - taken.left;
-  const right = width - taken.right - x;
-  if (side === "left") return left - reach;
-  if (side === "right") return right - reach;
-  return 2 * Math.min(left, right);
-}
-
 export interface Area {
   readonly left: number;
   readonly right: number;
@@ -305,57 +302,8 @@ export interface Area {
   readonly bottom: number;
 }
 
-/** Half the width of a label above or below its disc, and the height of a label. CSS pixels. */
-const ABOVE_HALF = 125;
-const BELOW_HALF = 56;
-const NAME_AND_ROLE_HALF = 90;
-const LABEL_HEIGHT = 24;
-
-/** The areas of discs and labels, independent of the labels' current text. */
-export function areasOf({ places, scale }: RingLayout, form: StageForm): Area[] {
-  const pad = WATER_PAD * scale;
-  const reach = LABEL_REACH[form] * scale;
-  return places.flatMap(({ x, y, labelSide, labelRoom }): Area[] => {
-    const disc = { left: x - pad, right: x + pad, top: y - pad, bottom: y + pad };
-    const hasNamesOnly = form === "phone" && places[0]!.labelSide === "above";
-    const width = Math.min(labelRoom, hasNamesOnly ? NAME_WIDTH : LABEL_WIDTH);
-    const aboveHalf = form === "phone" ? NAME_WIDTH / 2 : form === "large" ? NAME_AND_ROLE_HALF : ABOVE_HALF;
-    const belowHalf = form === "large" ? NAME_AND_ROLE_HALF : BELOW_HALF;
-    const labelHeight = form === "large" ? STACKED_LABEL_HEIGHT : LABEL_HEIGHT;
-    const beside = { top: y - LABEL_HEIGHT, bottom: y + LABEL_HEIGHT * 1.5 };
-    switch (labelSide) {
-      case "left":
-        return [disc, { ...beside, left: x - reach - width, right: x - reach }];
-      case "right":
-        return [disc, { ...beside, left: x + reach, right: x + reach + width }];
-      case "above":
-        return [disc, {
-          left: x - aboveHalf,
-          right: x + aboveHalf,
-          top: y - reach - labelHeight,
-          bottom: y - reach,
-        }];
-      case "below":
-        return [disc, {
-          left: x - belowHalf,
-          right: x + belowHalf,
-          top: y + reach,
-          bottom: y + reach + labelHeight,
-        }];
-    }
-  });
-}
-
 export function overlap(a: Area, b: Area): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-}
-
-/** The right end of the ring between two heights. */
-export function ringEnd(areas: readonly Area[], top: number, bottom: number): number {
-  return Math.max(
-    0,
-    ...areas.filter((area) => area.top < bottom && top < area.bottom).map(({ right }) => right),
-  );
 }
 
 /**

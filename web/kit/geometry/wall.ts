@@ -88,32 +88,3 @@ function bezier(controls: readonly [Point, Point, Point, Point], share: number):
   });
   return { x: round(x), y: round(y) };
 }
-
-/** Half the height of the water's label, and the gap that it keeps from rings and walls, in pixels. */
-const [LABEL_HALF_HEIGHT, LABEL_GAP] = [7, 9];
-
-/**
- * Returns the centre of the quorum area's label, on its lower edge. Null if that edge is not horizontal, or a
- * disc or wall is in the way.
- */
-export function waterLabelPlace(
-  water: { readonly places: readonly Point[]; readonly pad: number; readonly labelWidth: number },
-  layout: RingLayout,
-  walls: readonly WallCurve[],
-): Point | null {
-  const lowest = Math.max(...water.places.map(({ y }) => y));
-  const level = water.places.filter(({ y }) => lowest - y < 4);
-  if (level.length < 2) return null;
-  const label = {
-    x: level.reduce((sum, { x }) => sum + x, 0) / level.length,
-    y: lowest + water.pad - 2 * LABEL_HALF_HEIGHT,
-  };
-  const isClear = ({ x, y }: Point, radius: number): boolean =>
-    Math.hypot(
-      Math.max(Math.abs(x - label.x) - water.labelWidth / 2, 0),
-      Math.max(Math.abs(y - label.y) - LABEL_HALF_HEIGHT, 0),
-    ) >= radius + LABEL_GAP;
-  const fits = level.every((place) => isClear(place, layout.discRadius + 11 * layout.scale)) &&
-    walls.every(({ points }) => points.every((point) => isClear(point, 6)));
-  return fits ? label : null;
-}

@@ -29,9 +29,9 @@ const down = $derived.by(
 let width = $state(0);
 const isCompact = $derived(width < 790);
 const hasTwoRows = $derived(page.phone || width < 550);
-const undoable = $derived((void session.logFrame, operator.undoable));
+const undoable = $derived((void session.accountFrame, operator.undoable));
 const hasLeader = $derived(session.leader !== null);
-const nextValue = $derived(session.client.nextValue(session.logFrame));
+const nextValue = $derived(session.client.nextValue(session.accountFrame));
 
 function open(
   kind: "write" | "read" | "crash" | "cluster",

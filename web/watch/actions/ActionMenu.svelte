@@ -19,6 +19,7 @@ import Lazy from "#web/kit/Lazy.svelte";
 import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import { choiceRows, suitsStory } from "./watch_menus.ts";
 import { startLogRepair, startPartitionStory } from "../story/start.ts";
+import { faultTexts } from "../stage/words/fault_signs.ts";
 import { roleWordOf } from "../stage/role_word.ts";
 
 const page = getPage();
@@ -41,10 +42,11 @@ const content = $derived.by(() => {
     if (!member) return null;
     return {
       title: menu.name,
-      rest: page.text.pair(
+      rest: [
         roleWordOf(session.frame, member, page.text),
         page.text.termWord(member.view?.term ?? 0),
-      ),
+        ...faultTexts(session.frame, member, page.text.stage),
+      ].reduce(page.text.pair),
       items: itemsOf(memberRows(member)),
     };
   }

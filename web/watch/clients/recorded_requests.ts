@@ -5,6 +5,7 @@ import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import type { OperationOutcome } from "#core/cluster/verification/history.ts";
+import type { RequestSummary } from "#core/member/facts/event_facts.ts";
 import { CANCELLED } from "#core/member/trace.ts";
 
 export interface RecordedRequest {
@@ -15,6 +16,11 @@ export interface RecordedRequest {
   returnedAtMs?: number;
   outcome: OperationOutcome;
   found?: string | null;
+  readonly summary: RequestSummary;
+  /** Its member's applied index at the response. */
+  applied?: number | undefined;
+  readonly isSerializable: boolean;
+  isStale?: boolean;
 }
 
 export function requestsIn({ events }: ClusterFrame): readonly RecordedRequest[] {
@@ -24,7 +30,16 @@ export function requestsIn({ events }: ClusterFrame): readonly RecordedRequest[]
   for (const { atMs, member, event } of events) {
     if (event.kind === "operator" && event.sent && ["put", "get", "del"].includes(event.verb)) {
       const what = `${event.verb} ${event.names.join("=")}`;
-      requests.push({ member: event.sent.member, what, invokedAtMs: atMs, outcome: "waiting" });
+      const { summary } = event.sent;
+      const isSerializable = summary.kind === "read" && summary.isSerializable;
+      requests.push({
+        member: event.sent.member,
+        what,
+        summary,
+        isSerializable,
+        invokedAtMs: atMs,
+        outcome: "waiting",
+      });
     } else if (event.kind === "operator" && event.facts?.kind === "crash") {
       for (const open of openAt(event.facts.member)) {
         Object.assign(open, { outcome: "unknown", returnedAtMs: atMs });
@@ -39,7 +54,26 @@ export function requestsIn({ events }: ClusterFrame): readonly RecordedRequest[]
       open.outcome = event.outcome === "ok" ? "ok" : isUnknown ? "unknown" : "failed";
       open.returnedAtMs = atMs;
       open.found = event.facts?.found?.value;
+      open.applied = event.facts?.applied;
+      open.isStale = hasMissedWrite(open, requests);
     }
   }
   return requests;
+}
+
+/**
+ * The rule of `staleReadOf`, for events, which have no revisions. A read is known to be stale if the last write
+ * of its key was acknowledged before it began, no other write overlapped that one, and it found another value.
+ */
+function hasMissedWrite(read: RecordedRequest, requests: readonly RecordedRequest[]): boolean {
+  const { summary: asked, found, applied = Infinity } = read;
+  if (asked.kind !== "read" || !asked.isSerializable || typeof found !== "string") return false;
+  const writes = requests.filter(({ summary }) => summary.kind === "put" && summary.key === asked.key);
+  const last = writes.pop();
+  if (last?.summary.kind !== "put" || last.outcome !== "ok") return false;
+  const isAlone = writes.every(({ outcome, returnedAtMs }) =>
+    outcome === "ok" && returnedAtMs! <= last.invokedAtMs
+  );
+  const isBehind = applied < (last.applied ?? 0);
+  return isAlone && isBehind && last.returnedAtMs! < read.invokedAtMs && last.summary.value !== found;
 }

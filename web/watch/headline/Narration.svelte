@@ -11,4 +11,4 @@ const session = getSession();
 const isSilent = $derived(session.isVacant || session.stage.overlay.hidesQuorum);
 </script>
 
-<Spoken text={isSilent ? "" : headlineOf(session.logFrame, page.text).lines.map(plain).join(" ")} />
+<Spoken text={isSilent ? "" : headlineOf(session.accountFrame, page.text).lines.map(plain).join(" ")} />

@@ -39,8 +39,8 @@ interface Pip {
 
 const pips = $derived.by(
   withStableIdentity(() => {
-    const { groups, quorumGroup } = session.connectivity;
-    const groupOf = (index: number) => groups.findIndex((group) => group.indexes.includes(index));
+    const { sides, quorumGroup } = session.connectivity;
+    const groupOf = (index: number) => sides.findIndex((group) => group.indexes.includes(index));
     let x = sites ? 10 : 6;
     let siteBefore = "";
     const isSplit = splitLeaders(session.frame).length > 0;

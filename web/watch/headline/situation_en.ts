@@ -24,7 +24,11 @@ export function situation(now: Situation): Rich {
       now.size === 1 ? [`${now.name} is the leader in `, term(now.term), ". It is a quorum by itself."] : [
         `${now.name} is the leader in `,
         term(now.term),
-        now.reach
+        now.full
+          ? `. ${list(now.full)} cannot store entries: ${
+            now.full.length === 1 ? "its disk is" : "their disks are"
+          } full.`
+          : now.reach
           ? `. It reaches ${now.reach.count} of ${now.reach.of} voters, counting itself: a quorum.`
           : ". Its heartbeats prevent an election.",
       ],

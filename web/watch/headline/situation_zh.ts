@@ -14,7 +14,9 @@ export function situation(now: Situation): Rich {
       now.size === 1 ? [term(now.term), `的领导者是 ${now.name}。${B}它是唯一的成员，${B}自己就能提交。`] : [
         term(now.term),
         `的领导者是 ${now.name}。${B}${
-          now.reach
+          now.full
+            ? `${list(now.full)} 的磁盘已满，${B}无法保存日志条目。`
+            : now.reach
             ? `算上自己，${B}它能连通 ${now.reach.of} 个成员${B}中的 ${now.reach.count} 个，${B}达到法定人数。`
             : `它的心跳阻止其他成员${B}发起选举。`
         }`,

@@ -7,6 +7,7 @@ import Icon from "#web/kit/Icon.svelte";
 import SmallDisc from "#web/kit/SmallDisc.svelte";
 import Tabs from "#web/kit/Tabs.svelte";
 import { getSession } from "../session.svelte.ts";
+import { faultTexts } from "../stage/words/fault_signs.ts";
 import { roleWordOf } from "../stage/role_word.ts";
 import LazyPanel from "./LazyPanel.svelte";
 
@@ -35,12 +36,15 @@ function openMenu({ currentTarget }: { currentTarget: Element }): void {
 <aside class="inspector flex-column" aria-label={text.label} {@attach closedByEscape(closeLast)}>
   {#if member}
     {@const role = problem === null ? roleWordOf(session.frame, member, page.text) : page.text.stage[problem]}
+    {@const faults = faultTexts(session.frame, member, page.text.stage)}
     <div class="head hstack gap-8">
       <svg class="no-shrink" width="30" height="30" aria-hidden="true">
         <SmallDisc disc={discOf(member)} x={15} y={15} radius={12} />
       </svg>
       <h2 class="visually-hidden">{member.name}</h2>
-      <span class="sub grow">{text.subtitle(role, member.view?.term ?? 0)}</span>
+      <span class="sub grow">
+        {[text.subtitle(role, member.view?.term ?? 0), ...faults].reduce(page.text.pair)}
+      </span>
       <button type="button" class="btn sm no-shrink" aria-haspopup="menu" onclick={openMenu}>
         {page.text.watch.actions}<Icon name="down" size={12} />
       </button>

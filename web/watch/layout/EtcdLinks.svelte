@@ -9,7 +9,7 @@ const page = getPage();
 const session = getSession();
 /** Before the first action there is nothing to repeat on etcd. */
 const hasActions = $derived(
-  accountOf((void session.logFrame, session.player.lane)).sections.some(
+  accountOf((void session.accountFrame, session.player.lane)).sections.some(
     ({ heading }) => heading.kind !== "start",
   ),
 );

@@ -72,6 +72,10 @@ let memberPanel: "raft" | "disk" | "flags" = $state("raft");
 
 const isWatching = $derived(tab === "stage" && !first);
 const hasChapters = $derived(isWatching && !session.story && !session.stage.overlay.hidesQuorum);
+/** A notice lies over the headline if there is one, because on the stage it would cover members. */
+const hasHeadline = $derived(
+  (isWatching && !session.story && !panels.reportOpen) || (tab === "log" && session.step !== null),
+);
 const hasTabs = $derived(source !== undefined || tab !== "stage" || (page.settings.allControls && !first));
 
 /** The button of the intro. */
@@ -112,16 +116,16 @@ const primary = $derived.by(() => {
     <Boundary><Banners /></Boundary>
   </div>
   {#if hasChapters}<div class="chapter"><Boundary><ChapterBar /></Boundary></div>{/if}
-  {#if (isWatching && !session.story && !panels.reportOpen) || (tab === "log" && session.step)}<div
-      class="state">
+  {#if hasHeadline}<div class="state relative">
       <Boundary><Headline /></Boundary>
+      <Notice />
     </div>{/if}
   <Later>
     <Boundary>
       <Stage form={tab === "stage" ? "phone" : "strip"}>
         {#snippet children(layout)}
           {#if source && tab === "stage"}{@render source.overStage(layout)}{/if}
-          <Notice />
+          {#if !hasHeadline}<Notice />{/if}
         {/snippet}
       </Stage>
     </Boundary>

@@ -97,8 +97,10 @@ const form = $derived.by((): StageForm => {
 .small .state {
   height: 72px;
 }
+/* A low stage has no free room at its top, so it gives way. */
 .low .state {
-  height: 56px;
+  height: auto;
+  min-height: 56px;
   padding-top: var(--s-6);
 }
 .state.sited {

@@ -32,7 +32,7 @@ const currentTab = $derived(panels.inspectorOpen ? "inspector" : "account");
 /** Until the visitor takes over. */
 const isRecording = $derived(
   session.sharing.opened === session.player.lane &&
-    accountOf((void session.logFrame, session.player.lane)).sections.every(
+    accountOf((void session.accountFrame, session.player.lane)).sections.every(
       ({ isScripted, heading }) => isScripted || heading.kind === "start",
     ),
 );

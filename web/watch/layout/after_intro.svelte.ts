@@ -1,6 +1,7 @@
 // Downloads the rest of the playground while the intro is on screen, so that the first paint need not wait.
 
 import { download } from "#web/kit/download.ts";
+import { wordTools } from "../stage/word_tools.svelte.ts";
 
 class AfterIntro {
   /** Empty until the download has finished. Svelte draws nothing for a missing component. */
@@ -10,7 +11,8 @@ class AfterIntro {
 
   readonly load = async (): Promise<void> => {
     try {
-      this.parts = (await download(() => import("./after_intro_parts.ts"))).default;
+      const [parts] = await Promise.all([download(() => import("./after_intro_parts.ts")), wordTools.load()]);
+      this.parts = parts.default;
       this.error = null;
     } catch (error) {
       this.error = error;

@@ -52,7 +52,7 @@ export class LogPicture {
 
   readonly lines = $derived.by(withStableIdentity(() => {
     const { connectivity, logFrame } = this.#session;
-    const sides = connectivity.groups.map(({ indexes }) =>
+    const sides = connectivity.sides.map(({ indexes }) =>
       indexes.flatMap((at) => logFrame.members[at]?.id ?? [])
     );
     return linesOf(sides, this.comparison);

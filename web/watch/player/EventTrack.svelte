@@ -14,10 +14,10 @@ const page = getPage();
 const session = getSession();
 const { player } = session;
 const chapters = new RunChapters(session);
-const line = $derived((void session.logFrame, timeLineOf(player.lane)));
+const line = $derived((void session.accountFrame, timeLineOf(player.lane)));
 /** The span is not reactive. Its end moves nothing while the present is the last moment of the timeline. */
 const span = $derived.by(() => {
-  void [line, player.pastMs, session.clock, player.lane.cluster.hasFuture && session.logFrame];
+  void [line, player.pastMs, session.clock, player.lane.cluster.hasFuture && session.accountFrame];
   return player.span ?? { fromMs: line.startMs, toMs: player.now() };
 });
 
@@ -36,7 +36,7 @@ function seek(ms: number): void {
     fromMs={span.fromMs}
     toMs={span.toMs}
     atMs={player.pastMs}
-    calmScale={calmScale(session.logFrame)}
+    calmScale={calmScale(session.accountFrame)}
     violationMs={session.monitor.invariants.broken?.atMs}
     divergenceMs={player.runs.divergence?.atMs}
     onchapter={chapters.open}

@@ -16,7 +16,7 @@ const showsFirstRun = $derived(rootOf(player.lane).id === 0);
 const earlier = $derived(showsFirstRun ? lastRun.earlier : null);
 const isUpToDate = $derived.by(() => {
   // The account (the run's event list) is not reactive. It changes with each frame, so this depends on the frame.
-  void session.logFrame;
+  void session.accountFrame;
   return lastRun.isUpToDate(accountOf(player.lane));
 });
 let isOpening = $state(false);

@@ -7,11 +7,16 @@ let { rows, height }: { rows: readonly { readonly name: string; readonly y: numb
   $props();
 const session = getSession();
 const brackets = $derived.by(() => {
-  const found: { site: string; top: number; bottom: number }[] = [];
+  const found: { site: string; top: number; bottom: number; side: number }[] = [];
+  const { members, connectivity } = session.topology;
   for (const { name, y } of rows.toSorted((a, b) => a.y - b.y)) {
     const site = siteOf(session.topology.layout!, name);
-    if (found.at(-1)?.site === site) found.at(-1)!.bottom = y + height;
-    else found.push({ site, top: y, bottom: y + height });
+    // A bracket ends at a wall.
+    const side = connectivity.sides.findIndex(({ indexes }) =>
+      indexes.some((at) => members[at]!.name === name),
+    );
+    if (found.at(-1)?.site === site && found.at(-1)!.side === side) found.at(-1)!.bottom = y + height;
+    else found.push({ site, side, top: y, bottom: y + height });
   }
   return found;
 });

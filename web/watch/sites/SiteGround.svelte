@@ -2,102 +2,37 @@
 // The background of a multi-site stage: a box for each site and a link between each pair. Those in the quorum
 // are shaded. Clicking a site's name or a link opens its menu.
 import { shortcutKey } from "#web/kit/shortcuts.ts";
-import { areSitesCut, siteCommands } from "#core/cluster/sites/site_commands.ts";
-import { roundTripMs } from "#core/cluster/sites/sites.ts";
-import { withStableIdentity } from "#workers/browser/keep_equal.ts";
-import { fitLabel, wordWidth } from "#web/kit/geometry/text_fit.ts";
-import { middleOf, type SiteBox, type SitedLayout } from "./site_layout.ts";
+import type { SitedLayout } from "./site_layout.ts";
+import type { SiteMarks } from "./site_marks.ts";
+import CutWall from "../stage/CutWall.svelte";
+import { segmentPath } from "../stage/geometry/flight.ts";
+import { middleOf } from "../stage/geometry/room.ts";
 import { isSingleKey } from "../actions/keyboard.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import { siteMenu, type SiteTarget } from "./site_actions.ts";
-import { siteFacts, siteText } from "./site_facts.ts";
+import { siteText } from "./site_facts.ts";
 import { untrack } from "svelte";
 
-let { layout }: { layout: SitedLayout } = $props();
+let { layout, marks }: { layout: SitedLayout; marks: SiteMarks } = $props();
 const page = getPage();
 const session = getSession();
 const panels = getPanels();
 const text = $derived(siteText(page.language));
-const facts = $derived.by(withStableIdentity(() => siteFacts(session.frame)));
 const isFlat = $derived(layout.headHeight < 30);
-const channelWidth = $derived(Math.max(12, 22 * layout.scale));
-const wallReach = $derived(Math.max(11, 32 * layout.scale));
-
-const trunks = $derived(
-  layout.trunks.map(({ a, b, from, to }) => {
-    const { topology } = session;
-    const cluster = {
-      ...topology,
-      members: topology.members.map((member) => ({ ...member, state: "running" })),
-    };
-    const ends = [a.name, b.name];
-    const isCut = areSitesCut(cluster, a.name, b.name);
-    const isPartlyCut =
-      !isCut && siteCommands(cluster, { kind: "healSites", a: a.name, b: b.name }).length > 0;
-    const ms = roundTripMs(topology.layout!, a.name, b.name);
-    const isLeaders = facts.leader === null || ends.includes(facts.leader.site);
-    const angle = Math.atan2(to.y - from.y, to.x - from.x);
-    const isLevel = Math.abs(to.y - from.y) < 1;
-    // With four or five sites, links cross in the middle, so their labels move towards one end.
-    const share = layout.boxes.length > 3 && !isLevel ? 0.3 : 0.5;
-    const middle = { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
-    const side = isLevel ? 0 : middle.x < layout.centre.x ? -1 : 1;
-    const clearance = isCut ? wallReach + 6 : channelWidth / 2 + (isLevel ? 6 : 12);
-    const [centreA, centreB] = [middleOf(a), middleOf(b)];
-    return {
-      target: { a: a.name, b: b.name },
-      path: `M${from.x} ${from.y}L${to.x} ${to.y}`,
-      channel: `M${centreA.x} ${centreA.y}L${centreB.x} ${centreB.y}`,
-      wall: `translate(${middle.x} ${middle.y}) rotate(${(angle * 180) / Math.PI})`,
-      isCut,
-      isDead: isCut || isPartlyCut || ends.some((site) => facts.down.includes(site)),
-      isWet: !isCut && !facts.isSplit && isLeaders && ends.every((site) => facts.holding.includes(site)),
-      isAwaited:
-        !isCut &&
-        isLeaders &&
-        facts.leader?.waitMs === ms &&
-        ends.every((site) => facts.holding.includes(site)),
-      words: isCut ? text.cut : isPartlyCut ? text.partlyCut : text.ms(ms),
-      label: { x: middle.x + side * clearance, y: middle.y + (isLevel ? -clearance : 4) },
-      anchor: ["end", "middle", "start"][side + 1],
-    };
-  }),
-);
-
-/**
- * Among many sites, a label that would lie on a box is left out. The link's menu still has its round trip.
- */
-function hasRoom({ label: { x, y }, words, anchor }: (typeof trunks)[number]): boolean {
-  const width = wordWidth(words, 12);
-  const left = anchor === "start" ? x : x - (anchor === "end" ? width : width / 2);
-  return (
-    layout.boxes.length <= 3 ||
-    !layout.boxes.some(
-      (box) => left < box.right && left + width > box.left && y > box.top && y - 10 < box.bottom,
-    )
-  );
-}
 
 /** Running members that have no contact with the others of their site. */
 const islands = $derived(
   layout.boxes.flatMap(({ indexes }) => {
-    const { groups, quorumGroup } = session.connectivity;
+    const { sides, quorumGroup } = session.connectivity;
     const main = indexes.find((index) => quorumGroup?.indexes.includes(index)) ?? indexes[0]!;
-    const mainland = groups.find((group) => group.indexes.includes(main));
+    const mainland = sides.find((group) => group.indexes.includes(main));
     return indexes
       .filter((index) => !mainland?.indexes.includes(index))
       .map((index) => layout.places[index]!);
   }),
 );
-
-function titleOf({ name, left, right }: SiteBox, taken: number): string {
-  const room = right - left - 18 - taken;
-  return wordWidth(text.site(name), 14) <= room
-    ? text.site(name)
-    : fitLabel(name, Math.max(2, Math.floor(room / 8)));
-}
 
 const menuOf = (target: SiteTarget, frame = untrack(() => session.frame)) => siteMenu(frame, target, page);
 
@@ -132,41 +67,37 @@ function opens(target: SiteTarget) {
 }
 </script>
 
-{#each trunks as { channel, isWet }, at (at)}
-  {#if isWet}<path class="bank" d={channel} stroke-width={channelWidth + 2} />{/if}
+{#each marks.trunks as { a, b, reach, isWet }, at (at)}
+  {#if isWet}<path
+      class="bank"
+      d={segmentPath({ from: middleOf(a), to: middleOf(b) })}
+      stroke-width={2 * reach + 2} />{/if}
 {/each}
-{#each layout.boxes as { name, left, top, right, bottom } (name)}
+{#each marks.boxes as { area: { name, left, top, right, bottom }, isDown, isHolding } (name)}
   <rect
     class="site"
-    class:wet={facts.holding.includes(name)}
-    class:split={facts.isSplit && facts.holding.includes(name)}
-    class:down={facts.down.includes(name)}
+    class:wet={isHolding}
+    class:split={marks.isSplit && isHolding}
+    class:down={isDown}
     x={left}
     y={top}
     width={right - left}
     height={bottom - top}
     rx={isFlat ? 8 : 14} />
 {/each}
-{#each trunks as trunk, at (at)}
-  {#if trunk.isWet}<path class="channel" d={trunk.path} stroke-width={channelWidth} />{/if}
+{#each marks.trunks as trunk, at (at)}
+  {@const target = { a: trunk.a.name, b: trunk.b.name }}
+  {@const path = segmentPath(trunk)}
+  {#if trunk.isWet}<path class="channel" d={path} stroke-width={2 * trunk.reach} />{/if}
   <g
     class="control"
-    aria-label="{text.link(trunk.target.a, trunk.target.b)}, {trunk.words}"
-    data-trunk="{trunk.target.a} {trunk.target.b}"
-    data-cut={trunk.isCut}
-    {...opens(trunk.target)}>
-    <path class="trunk" class:dead={trunk.isDead} d={trunk.path} />
-    <path class="hit" d={trunk.path} />
-    {#if trunk.isCut}
-      <g transform={trunk.wall}>
-        <path class="wall-bed" d="M0 {-wallReach}V{wallReach}" stroke-width="11" />
-        <path class="wall-tick" d="M0 {-wallReach}V{wallReach}" stroke-width="11" stroke-dasharray="2.2 5" />
-      </g>
-    {:else if hasRoom(trunk)}
-      <text class="trip halo" class:bold={trunk.isAwaited} {...trunk.label} text-anchor={trunk.anchor}>
-        {trunk.words}
-      </text>
-    {/if}
+    aria-label="{text.link(target.a, target.b)}, {trunk.words}"
+    data-trunk="{target.a} {target.b}"
+    data-cut={trunk.wall !== null}
+    {...opens(target)}>
+    <path class="trunk" class:dead={trunk.isDead} d={path} />
+    <path class="hit" d={path} />
+    {#if trunk.wall}<CutWall wall={trunk.wall} width={11} />{/if}
   </g>
 {/each}
 {#each islands as { x, y }, at (at)}<circle
@@ -174,11 +105,9 @@ function opens(target: SiteTarget) {
     cx={x}
     cy={y}
     r={layout.discRadius + 15 * layout.scale} />{/each}
-{#each layout.boxes as box (box.name)}
-  {@const isDown = facts.down.includes(box.name)}
+{#each marks.boxes as { area: box, isDown } (box.name)}
   {@const y = box.top + layout.headHeight / 2 + 2}
   {@const width = box.right - box.left}
-  {@const saysDown = isDown && width > 125}
   <g
     class="control"
     aria-label={isDown ? `${text.site(box.name)}, ${text.down}` : text.site(box.name)}
@@ -186,9 +115,6 @@ function opens(target: SiteTarget) {
     data-down={isDown}
     {...opens({ a: box.name })}>
     <rect class="hit" x={box.left} y={box.top} {width} height={Math.max(layout.headHeight, 44)} rx="8" />
-    <text class="title" class:flat={isFlat} x={box.left + 11} y={y + 4.5}>
-      {titleOf(box, saysDown ? 60 : 16)}{#if saysDown}<tspan class="state" dx="7">{text.down}</tspan>{/if}
-    </text>
     <path class="dots" d="M{box.right - 23} {y}h12" />
   </g>
 {/each}
@@ -247,23 +173,6 @@ path.hit {
 .control:focus-visible .trunk {
   stroke: var(--focus);
   stroke-width: 2;
-}
-.title {
-  font-size: var(--t-md);
-  font-weight: 700;
-}
-.flat {
-  font-size: var(--t-xs);
-}
-.state,
-.trip {
-  font-size: var(--t-xs);
-  font-weight: var(--w-regular);
-  fill: var(--ink-3);
-}
-.trip.bold {
-  font-weight: 700;
-  fill: var(--ink);
 }
 .dots {
   stroke: var(--ink-3);

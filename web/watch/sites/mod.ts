@@ -6,5 +6,6 @@ export { default as SiteDrop } from "./SiteDrop.svelte";
 export { default as SiteGround } from "./SiteGround.svelte";
 export { default as SiteWords } from "./SiteWords.svelte";
 export { moveActions, siteMenu, siteMenus } from "./site_actions.ts";
-export { quorumLine } from "./site_facts.ts";
+export { quorumLine, siteFacts, siteText } from "./site_facts.ts";
+export { siteMarks } from "./site_marks.ts";
 export { dropCommands, knifeCommands, wayOf } from "./site_gestures.ts";

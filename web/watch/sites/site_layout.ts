@@ -10,6 +10,7 @@ import {
   type StageBox,
   type StageForm,
 } from "#web/kit/geometry/ring_layout.ts";
+import { middleOf } from "../stage/geometry/room.ts";
 
 export interface SiteBox extends Area {
   readonly name: string;
@@ -61,6 +62,7 @@ const WIDE: Spacing = {
   gapMin: { x: 72, y: 52 },
 };
 const NARROW: Spacing = { ...WIDE, discRadiusMax: 28, cellWidthMin: 48, edge: 8, gapMin: { x: 44, y: 44 } };
+const COMPACT: Spacing = { ...NARROW, headHeight: 22, labelHeight: 23, edge: 5, gapMin: { x: 48, y: 36 } };
 const FLAT: Spacing = { ...NARROW, headHeight: 20, labelHeight: 17, edge: 5, gapMin: { x: 52, y: 20 } };
 const SPACINGS: Readonly<Record<StageForm, Spacing>> = {
   tablet: WIDE,
@@ -75,13 +77,13 @@ const GAP_MAX: Point = { x: 170, y: 112 };
 const DISC_RADIUS_SMALL = 20;
 const DISC_RADIUS_MIN = 9;
 const BOX_PAD = 5;
+const LINE_HEIGHT = 19;
 
 /** @param sites two to five, none of them empty. */
 export function siteLayout(sites: readonly SiteIndexes[], stage: StageBox): SitedLayout {
   const { left = 0, right = 0 } = stage.taken ?? {};
   const free = { x: stage.width - left - right, y: stage.height };
-  const usual = largestGrid(sites, SPACINGS[stage.form], free);
-  const grid = usual.discRadius >= DISC_RADIUS_SMALL ? usual : largestGrid(sites, FLAT, free);
+  const grid = roomiestGrid(sites, SPACINGS[stage.form], free);
   const { discRadius, cell, rows, room, spacing } = grid;
   const scale = discRadius / 34;
   const spread = (axis: "x" | "y", gapCount: number) =>
@@ -131,7 +133,6 @@ export function siteLayout(sites: readonly SiteIndexes[], stage: StageBox): Site
       ...point,
       angle: angles[index]!,
       labelSide: "below",
-      labelRoom: cell.x - 4,
       inSite: true,
     })),
     boxes,
@@ -142,8 +143,18 @@ export function siteLayout(sites: readonly SiteIndexes[], stage: StageBox): Site
   };
 }
 
-export function middleOf({ left, right, top, bottom }: Area): Point {
-  return { x: (left + right) / 2, y: (top + bottom) / 2 };
+/** The grid with the most lines under each name, for a role, a vote or a fault, whose discs are not small. */
+function roomiestGrid(sites: readonly SiteIndexes[], usual: Spacing, free: Point) {
+  const withLines = (spacing: Spacing, count: number) => ({
+    ...spacing,
+    labelHeight: spacing.labelHeight + count * LINE_HEIGHT,
+  });
+  const tight = usual === FLAT ? FLAT : COMPACT;
+  for (const spacing of [withLines(usual, 2), withLines(tight, 2), withLines(tight, 1), withLines(FLAT, 1)]) {
+    const grid = largestGrid(sites, spacing, free);
+    if (grid.discRadius >= DISC_RADIUS_SMALL) return grid;
+  }
+  return largestGrid(sites, FLAT, free);
 }
 
 /** The grid with the largest discs that fits the room; at equal size, the one with more members in a row. */
@@ -163,7 +174,7 @@ function gridOf(
 ) {
   const ringed = 2 * discRadius * (1 + 13 / 34);
   // A wide stage has room for the role beside the name.
-  const widened = spacing === WIDE ? 1.32 : 1.06;
+  const widened = spacing.edge === WIDE.edge ? 1.32 : 1.06;
   const cell = { x: Math.max(spacing.cellWidthMin, ringed * widened), y: ringed + spacing.labelHeight };
   const rows = ROWS[sites.length]!.map((row) =>
     row.map((at) => {

@@ -1,9 +1,10 @@
 <script lang="ts">
 // An entry on the stage, drawn as its cell in the log, with its centre at the origin.
 import type { EntrySafety } from "#core/member/view/view.ts";
-import { fitLabel, wordWidth } from "#web/kit/geometry/text_fit.ts";
+import { chipSize } from "./geometry/disc_parts.ts";
 
 interface Props {
+  /** Empty for a chip that moves, or that has no room for words. */
   label: string;
   /** Null before a leader has appended it. */
   term: number | null;
@@ -14,10 +15,7 @@ interface Props {
 }
 let { label, term, safety, stacked = false, small = false }: Props = $props();
 
-const shown = $derived(fitLabel(label, small ? 6 : 9));
-const size = $derived(small ? 11 : 13);
-const width = $derived(Math.round(wordWidth(shown, size) * 1.16) + (small ? 8 : 14));
-const height = $derived(small ? 16 : 21);
+const { width, height, fontSize } = $derived(chipSize(label || "  ", small));
 </script>
 
 <g class={term === null ? "termless" : `t${term % 6}`}>
@@ -30,13 +28,13 @@ const height = $derived(small ? 16 : 21);
       rx="3" />{/if}
   <rect class="knock" x={-width / 2} y={-height / 2} {width} {height} rx="3" />
   <rect class="cell {safety}" x={-width / 2} y={-height / 2} {width} {height} rx="3" />
-  <text
-    class="mono extra-bold text-middle"
-    class:on={safety === "committed" || safety === "applied"}
-    y={size * 0.33}
-    style:font-size="{size}px">
-    {shown}
-  </text>
+  {#if label}<text
+      class="mono extra-bold text-middle"
+      class:on={safety === "committed" || safety === "applied"}
+      y={fontSize * 0.33}
+      style:font-size="{fontSize}px">
+      {label}
+    </text>{/if}
 </g>
 
 <style>

@@ -1,52 +1,26 @@
 <script lang="ts">
-// A link between two members. A cut link is dashed. A link that is open in one direction shows that
-// direction. A press opens the menu of the link.
-import { linkPath } from "./geometry/flight.ts";
-import { round } from "#web/kit/geometry/angles.ts";
-import type { Place, RingLayout } from "#web/kit/geometry/ring_layout.ts";
-import type { LinkQuality, LinkState } from "#core/cluster/network/links.ts";
-import { getSession } from "../session.svelte.ts";
+// A link between two members. A cut link is dashed. One that is cut in one direction has an arrow for the
+// direction that works, and a dotted line to a short wall for the other. A press opens the link's menu.
+import { linkPath, segmentPath } from "./geometry/flight.ts";
+import { oneWayLanes, type StageLink } from "./geometry/stage_links.ts";
+import type { RingLayout } from "#web/kit/geometry/ring_layout.ts";
 import { getPanels } from "../panels.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
+import CutWall from "./CutWall.svelte";
 
 interface Props {
-  link: {
-    /** `a` and `b` are member names. */
-    readonly a: string;
-    readonly b: string;
-    readonly from: Place;
-    readonly to: Place;
-    readonly state: LinkState;
-    readonly quality: LinkQuality;
-    /** One end cannot send or receive at all. */
-    readonly dead: boolean;
-    /** A partition's wall is between its ends. */
-    readonly isPartitioned: boolean;
-  };
-  /** Messages are on the link now. */
-  active: boolean;
+  link: StageLink;
+  /** "busy": it carries more messages than are drawn. */
+  traffic: "none" | "active" | "busy";
   layout: RingLayout;
 }
-let { link, active, layout }: Props = $props();
+let { link, traffic, layout }: Props = $props();
 
 const page = getPage();
-const session = getSession();
 const panels = getPanels();
-const { a, b, from, to, state, quality, dead } = $derived(link);
+const { a, b, from, to, state, wall } = $derived(link);
 const path = $derived(linkPath(from, to, layout));
-const middle = $derived({ x: round((from.x + to.x) / 2), y: round((from.y + to.y) / 2) });
-const angle = $derived((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI);
-const faultLabel = $derived(
-  [
-    quality.delayMs > 0 ? `+${quality.delayMs} ms` : "",
-    quality.lossPerMille > 0 ? `−${Math.round(quality.lossPerMille / 10)}%` : "",
-    quality.duplicatePerMille > 0 ? "×2" : "",
-  ]
-    .filter((part) => part !== "")
-    .join(" "),
-);
-/** The chevrons point in the open direction. */
-const openAngle = $derived(state === "cutOut" ? angle + 180 : angle);
+const lanes = $derived(state === "cutOut" || state === "cutIn" ? oneWayLanes(link, layout) : null);
 
 function open(event: MouseEvent): void {
   event.preventDefault();
@@ -54,29 +28,32 @@ function open(event: MouseEvent): void {
 }
 </script>
 
-{#if path}
+{#if lanes}
+  {@const [sender, receiver] = state === "cutOut" ? [to, from] : [from, to]}
+  {@const angle = (Math.atan2(receiver.y - sender.y, receiver.x - sender.x) * 180) / Math.PI}
+  <g class="click-through" data-link="{a} {b}" data-cut={state}>
+    <path class="link-way" d={segmentPath(lanes.open)} />
+    <path
+      class="link-way"
+      d="M-8 -5L0 0L-8 5"
+      transform="translate({lanes.open.to.x} {lanes.open.to.y}) rotate({angle})" />
+    <path class="link-way stopped" d={segmentPath(lanes.stopped)} />
+    <CutWall wall={wall!} width={Math.max(6, 9 * layout.scale)} />
+  </g>
+{:else}
   <path
     class="link"
-    class:cut={state === "cut" || dead}
-    class:walled={state === "cut" && !link.isPartitioned}
-    class:active={active && !session.tooFast}
-    class:busy={active && session.tooFast}
-    class:faulty={faultLabel !== ""}
+    class:cut={state === "cut" || link.isDead}
+    class:walled={wall !== null}
+    class:active={traffic === "active"}
+    class:busy={traffic === "busy"}
+    class:faulty={link.isFaulty}
     d={path}
     data-link="{a} {b}"
     data-cut={state} />
-  {#if state === "cutOut" || state === "cutIn"}
-    <g transform="translate({middle.x} {middle.y}) rotate({openAngle})">
-      <path class="link-way" d="M-8 -4l4 4l-4 4M0 -4l4 4l-4 4" />
-    </g>
-  {/if}
-  {#if faultLabel !== "" && state !== "cut"}<text
-      class="quality"
-      x={middle.x}
-      y={middle.y - 5}
-      text-anchor="middle">
-      {faultLabel}
-    </text>{/if}
+  {#if wall}<g class="click-through" data-cut-wall><CutWall {wall} width={12 * layout.scale} /></g>{/if}
+{/if}
+{#if path}
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
   <path class="hit clickable" d={path} onclick={open} oncontextmenu={open}>
     <title>{page.text.stage.linkLabel(a, b)}</title>
@@ -93,12 +70,8 @@ function open(event: MouseEvent): void {
   stroke-dasharray: 7 3;
   stroke: var(--ink-4);
 }
-.quality {
-  font-size: var(--t-mark);
-  fill: var(--ink-2);
-  paint-order: stroke;
-  stroke: var(--panel);
-  stroke-width: 3px;
+.stopped {
+  stroke-dasharray: 1.5 4.5;
 }
 .hit {
   fill: none;

@@ -2,7 +2,8 @@
 // A member on the ring, in the playground and of an attached cluster: fill and number show the term, outline
 // and badge the role, the ring around it the timer or, for a leader, its contact with each peer.
 import DiscFace from "#web/kit/DiscFace.svelte";
-import { pointAt, round } from "#web/kit/geometry/angles.ts";
+import { round } from "#web/kit/geometry/angles.ts";
+import { badgeOf, hasRoomForTerm } from "./geometry/disc_parts.ts";
 import type { RingReading } from "./geometry/rings.ts";
 import type { Place, RingLayout } from "#web/kit/geometry/ring_layout.ts";
 import type { DrawnRole, VoteMark } from "#core/cluster/frame/reading.ts";
@@ -31,17 +32,8 @@ const r = $derived(layout.discRadius);
 const k = $derived(layout.scale);
 const stopped = $derived(outline === "stopped");
 /** A bare number could be taken for the member's own. Vote marks and small discs leave no room for the word. */
-const hasWord = $derived(term !== null && votes.length === 0 && r >= 23);
-const badgeScale = $derived(Math.max(0.72, k * 0.95));
-/** On the disc's edge; in a crowded ring further in, so that it does not reach the next disc. */
-const badgePlace = $derived.by(() => {
-  const toNext = Math.min(
-    ...layout.places
-      .filter((other) => other !== place)
-      .map(({ x, y }) => Math.hypot(x - place.x, y - place.y)),
-  );
-  return pointAt(place, Math.min(r + 5 * k, toNext - r - 10 * badgeScale - 2), -45);
-});
+const hasWord = $derived(term !== null && votes.length === 0 && hasRoomForTerm(layout));
+const badgePlace = $derived(badgeOf(place, layout));
 </script>
 
 {#if reading && outline === "leader"}<ContactRing {reading} {place} {layout} />{:else if reading}<TimerRing
@@ -83,4 +75,8 @@ const badgePlace = $derived.by(() => {
   font-size={21 * k}>
   {term ?? "?"}
 </text>
-{#if badge}<RoleBadge role={badge} x={round(badgePlace.x)} y={round(badgePlace.y)} scale={badgeScale} />{/if}
+{#if badge}<RoleBadge
+    role={badge}
+    x={round(badgePlace.x)}
+    y={round(badgePlace.y)}
+    scale={badgePlace.scale} />{/if}

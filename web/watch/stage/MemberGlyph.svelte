@@ -5,27 +5,15 @@ import { pointAt } from "#web/kit/geometry/angles.ts";
 import type { RingReading } from "./geometry/rings.ts";
 import type { RingLayout, StageForm } from "#web/kit/geometry/ring_layout.ts";
 import type { HostedMember } from "#core/cluster/frame/frame.ts";
-import {
-  drawnRole,
-  isRemoved,
-  isStale,
-  leaderProblem,
-  memberNameOf,
-  outsiders,
-  raftRole,
-  timingOf,
-  voteMarks,
-} from "#core/cluster/frame/reading.ts";
-import { answersTo } from "#core/cluster/frame/quorum.ts";
+import { drawnRole, raftRole, timingOf, voteMarks } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";
 import MemberDisc from "./MemberDisc.svelte";
-import MemberLabel from "./MemberLabel.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { siteOf } from "#core/cluster/sites/sites.ts";
-import AppliedValue from "./AppliedValue.svelte";
-import { roleWordOf } from "./role_word.ts";
+import { faultTexts } from "./words/fault_signs.ts";
+import { isOutside, notesOf, roleOf, voteOf } from "./words/member_facts.ts";
 
 interface Props {
   member: HostedMember;
@@ -36,8 +24,6 @@ interface Props {
 let { member, index, layout, form }: Props = $props();
 
 const LONG_PRESS_MS = 500;
-/** In a smaller ring of eight or nine, a note would run into the next member's name. */
-const NOTE_RING_RADIUS_MIN = 125;
 
 const page = getPage();
 const session = getSession();
@@ -55,7 +41,6 @@ const role = $derived(drawnRole(member));
 const outline = $derived(role === "paused" ? raftRole(member) : role);
 const stopped = $derived(role === "stopped");
 const unheard = $derived(view === null && !member.wiped);
-const stale = $derived(isStale(session.frame, member));
 const tickMs = $derived(timingOf(session.frame).tickMs);
 const selected = $derived(
   selection.group.length > 0 ? selection.group.includes(member.name) : selection.name === member.name,
@@ -88,68 +73,17 @@ const violated = $derived(
  * failures.
  */
 const starting = $derived(member.state === "starting");
-const problem = $derived(leaderProblem(session.frame, member));
-/** A forced restart has left it out of the new cluster. A leader among such members keeps its role. */
-const isOutside = $derived(role !== "leader" && outsiders(session.frame).some(({ id }) => id === member.id));
-const wasRemoved = $derived(isRemoved(session.frame, member.id));
-const roleWord = $derived.by(() => {
-  if (report !== undefined) return report.role;
-  if (isOutside) return text.stage.outside;
-  if (problem !== null && !wasRemoved) return text.stage[problem];
-  return starting ? text.stage.starting : roleWordOf(session.frame, member, text);
+const faults = $derived(faultTexts(session.frame, member, text.stage).join(", "));
+/** Everything that the stage has to say about the member, whether or not there is room for it. */
+const label = $derived.by(() => {
+  const { frame } = session;
+  const { name } = member;
+  const [roleWord = ""] = roleOf(frame, member, text).role;
+  const numbers = { term: view?.term ?? 0, commit: view?.commit ?? 0, last: view?.lastIndex ?? 0 };
+  const head = report ? `${name}, ${roleWord}` : text.stage.memberLabel({ name, role: roleWord, ...numbers });
+  const notes = report?.notes ?? notesOf(frame, member, text.stage);
+  return [head, faults, voteOf(frame, member, text.stage)?.[0], ...notes].filter(Boolean).join(", ");
 });
-
-const note = $derived.by((): string | null => {
-  if (report !== undefined) return report.notes[0] ?? null;
-  const notes = text.stage.notes;
-  switch (member.state) {
-    case "starting":
-      return notes.starting;
-    case "refused":
-      return notes.refused;
-    case "elsewhere":
-      return notes.elsewhere;
-    case "paused":
-      return null;
-    case "stopped":
-      return member.wiped
-        ? notes.wiped
-        : view === null
-          ? null
-          : notes.keeps(Math.max(view.durableIndex - view.snapshotIndex, 0));
-    case "running":
-      break;
-  }
-  if (view === null) return null;
-  if (view.role === "leader") {
-    const { count, peerCount, enough } = answersTo(session.frame, member);
-    return enough ? null : notes.answers(count, peerCount);
-  }
-  if (campaigning) {
-    const granted = view.votes.filter((vote) => vote.granted).length;
-    // A program's log may not show votes at all.
-    const isUnknown = view.votes.length === 0 && session.frame.plan.learner?.kind === "program";
-    return isUnknown ? null : notes.votes(granted, session.connectivity.needed);
-  }
-  const someoneLeads = view.leader !== null;
-  if (!someoneLeads && view.votedFor !== null && view.votedFor !== member.id) {
-    return notes.votedFor(memberNameOf(session.frame, view.votedFor));
-  }
-  const left = view.timer.deadlineTicks - view.timer.elapsedTicks;
-  return left / (2 * view.timer.electionTicks) < 0.09 ? notes.nearlyOut : null;
-});
-
-const label = $derived(
-  report
-    ? [member.name, report.role, ...report.notes].join(", ")
-    : text.stage.memberLabel({
-        name: member.name,
-        role: roleWord,
-        term: view?.term ?? 0,
-        commit: view?.commit ?? 0,
-        last: view?.lastIndex ?? 0,
-      }),
-);
 
 const site = $derived(place.inSite ? siteOf(session.topology.layout!, member.name) : null);
 
@@ -208,7 +142,7 @@ function keydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
     ? { role: "img" }
     : { role: "button", tabindex: 0, "aria-pressed": selected, "aria-haspopup": "menu" }}
   data-votes={report && votes.filter((vote) => vote === "yes").length}
-  class:outside={isOutside}
+  class:outside={isOutside(session.frame, member)}
   aria-label={site === null ? label : text.pair(label, text.stage.inSite(site))}
   data-member={member.name}
   data-role={role}
@@ -227,6 +161,7 @@ function keydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
     event.preventDefault();
     if (!pressedLong) openMenu(event.clientX, event.clientY);
   }}>
+  {#if faults}<title>{faults}</title>{/if}
   <circle class="hit" cx={place.x} cy={place.y} r={Math.max(r + 14 * k, 22)} />
   {#if selected || selection.highlighted?.names.includes(member.name)}<circle
       class="selected-halo"
@@ -255,26 +190,6 @@ function keydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
     </text>
   {/if}
 </g>
-{#if view?.shownValue != null && !stopped && form !== "strip"}
-  <AppliedValue
-    value={view.shownValue}
-    x={place.x}
-    y={place.y + r + (place.inSite ? 2 : 8 * k)}
-    isSmall={r < 26} />
-{/if}
-<!-- The label is outside the button: the button is the disc, so that both have the same centre. -->
-<MemberLabel
-  isRemoved={wasRemoved}
-  {place}
-  discRadius={r}
-  scale={k}
-  {form}
-  name={member.name}
-  role={roleWord}
-  note={layout.places.length > 7 && layout.ringRadius < NOTE_RING_RADIUS_MIN ? null : note}
-  secondNote={report?.notes[1]}
-  crowded={layout.places.length > 5 || (form === "phone" && layout.places[0]!.labelSide === "above")}
-  centreX={layout.centre.x} />
 
 <style>
 .no-timer {

@@ -1,14 +1,15 @@
 <script lang="ts">
 // A message in flight. Its shape shows its kind; only its place changes from frame to frame. A message that a
 // cut link stops is hollow, with a slash, at the place where it was stopped. A message that is held waits
-// between two bars. A message that carries a client's write is drawn as that entry.
+// between two bars. A message that carries a client's write is drawn as that entry's cell. No words move:
+// a message's label stays at its sender.
 import type { Point } from "#web/kit/geometry/angles.ts";
 import { flightPose, flightProgress, pausedProgress } from "./geometry/flight.ts";
 import { isHollow, markOf, shapePath, signPath } from "#web/kit/geometry/marks.ts";
 import type { Flight } from "#core/cluster/frame/frame.ts";
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import { carries } from "../log/followed_entry.ts";
-import { writesIn } from "./write_progress.ts";
+import { forwardsWrite, writesIn } from "./write_progress.ts";
 import { getSession } from "../session.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";
 import { updateAttribute } from "./ticker.ts";
@@ -18,7 +19,6 @@ import { getPage } from "#web/app/page.svelte.ts";
 interface Props {
   flight: Flight;
   count: number;
-  label?: string;
   from: Point;
   to: Point;
   discRadius: number;
@@ -27,12 +27,12 @@ interface Props {
   stopAt: number;
   /** Size of the mark: 1 on a wide stage. */
   markScale: number;
-  /** Drawn as its shape alone, without an entry or a count. */
+  /** Drawn as its shape alone, without an entry or a stack. */
   isBare?: boolean;
 }
 let { discRadius, scale, ...bundle }: Props = $props();
 // Each frame creates new bundles. Deriving the fields propagates only those that changed.
-const { flight, count, label, from, to, stopAt, markScale, isBare = false } = $derived(bundle);
+const { flight, count, from, to, stopAt, markScale, isBare = false } = $derived(bundle);
 
 const TAIL = 26;
 const page = getPage();
@@ -42,8 +42,7 @@ const mark = $derived(markOf(flight.kind));
 const angle = $derived((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI);
 const isHeartbeat = $derived(flight.kind.startsWith("heartbeat"));
 const size = $derived(isHeartbeat ? markScale : markScale * 1.25);
-/** The unit vector to the right of the message's way, where its label goes. */
-const side = $derived({ x: -Math.sin((angle * Math.PI) / 180), y: Math.cos((angle * Math.PI) / 180) });
+const shape = $derived(shapePath(mark.shape, mark.reply, size));
 const solid = $derived(!mark.reply && !isHollow(mark.shape));
 
 /** The message carries the entry that the reader follows. */
@@ -53,21 +52,14 @@ const carried = $derived.by(
   withStableIdentity(() => {
     if (session.write.isHidden || isBare) return null;
     const asked = session.write.shown;
-    if (
-      flight.kind === "propose" &&
-      asked?.phase === "asked" &&
-      asked.asked === flight.from &&
-      flight.sentAtMs >= asked.atMs
-    ) {
-      return { label: asked.label, term: null, stacked: false };
-    }
+    if (forwardsWrite(flight, asked)) return { label: asked!.label, term: null, stacked: false };
     const writes = writesIn(flight, session.members);
     const last = writes.at(-1);
     return last === undefined ? null : { label: last.label, term: last.term, stacked: writes.length > 1 };
   }),
 );
 /** The distance from the message's centre to its decorations. */
-const reach = $derived(carried ? 28 * markScale : 13 * size);
+const reach = $derived(carried ? 22 * markScale : 13 * size);
 let tail: SVGPathElement | undefined = $state();
 
 const fly = (node: SVGGElement) =>
@@ -119,24 +111,17 @@ const fly = (node: SVGGElement) =>
     {#if session.still}<path class="arrow" d="M{reach - 3} -3.4l5 3.4l-5 3.4" />{/if}
   </g>
   {#if carried}<g class="carried" data-carried={carried.label}>
-      <EntryChip {...carried} safety="memory" small={markScale < 0.9} />
-    </g>{:else}<path
-      class="message {mark.reply ? 'reply' : solid ? 'solid' : 'hollow'}"
-      d={shapePath(mark.shape, mark.reply, size)} />{/if}
+      <EntryChip
+        label=""
+        term={carried.term}
+        stacked={carried.stacked || count > 1}
+        safety="memory"
+        small={markScale < 0.9} />
+    </g>{:else}
+    {#if count > 1 && !isBare}<path class="message hollow" transform="translate(3 -3)" d={shape} />{/if}
+    <path class="message {mark.reply ? 'reply' : solid ? 'solid' : 'hollow'}" d={shape} />
+  {/if}
   {#if mark.reply}<path class="message-sign" d={signPath(mark.shape, flight.reject, size)} />{/if}
-  {#if count > 1 && !isBare}<text class="message-label halo" x={carried ? 30 : 11} y="4">
-      {page.text.stage.count(count)}
-    </text>{:else if label && !carried}<text
-      class="label halo"
-      class:small={markScale < 0.9}
-      class:large={markScale > 1.3}
-      data-label
-      x={side.x * 14 * size}
-      y={side.y * 16 * size}
-      dy="0.35em"
-      text-anchor={side.x > 0.3 ? "start" : side.x < -0.3 ? "end" : "middle"}>
-      {label}
-    </text>{/if}
   {#if flight.held}<path
       class="bars"
       d="M{-reach} {-8 * markScale}v{16 * markScale}M{reach} {-8 * markScale}v{16 * markScale}" />{/if}
@@ -146,23 +131,16 @@ const fly = (node: SVGGElement) =>
 </g>
 
 <style>
-.label {
-  font-size: var(--t-lg);
-  font-weight: 700;
-  fill: var(--ink);
-}
-.label.large {
-  font-size: var(--t-xl);
-}
-.label.small {
-  font-size: var(--t-sm);
+.carried :global(.cell) {
+  fill: var(--hue);
+  stroke: var(--ink);
 }
 .bars {
   stroke: var(--ink);
   stroke-width: 2;
   stroke-linecap: round;
 }
-.flight:global(.ghost) :is(.carried, .label) {
+.flight:global(.ghost) .carried {
   opacity: 0.55;
 }
 .slash {

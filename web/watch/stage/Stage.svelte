@@ -3,52 +3,45 @@
 // the shaded quorum area ("water"). A member's marks about a peer are drawn at that peer's angle on the ring.
 import type { Snippet } from "svelte";
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
-import { bundleFlights, flightPose, flightProgress, pausedProgress, stopShare } from "./geometry/flight.ts";
-import { axisWordWidth } from "#web/kit/geometry/text_fit.ts";
+import { bundleFlights, stopShare } from "./geometry/flight.ts";
 import {
-  areasOf,
   type RingLayout,
   ringLayout,
-  STAGE_EDGES,
+  stageBox,
   type StageForm,
   WATER_PAD,
 } from "#web/kit/geometry/ring_layout.ts";
-import { wallsBetween, waterLabelPlace } from "#web/kit/geometry/wall.ts";
 import type { Flight } from "#core/cluster/frame/frame.ts";
-import { faultBetween } from "#core/cluster/frame/reading.ts";
-import { linkState } from "#core/cluster/network/links.ts";
 import { inNextTask } from "#web/kit/next_task.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import { awaitsSiteView, siteViewFor } from "../sites/site_view.svelte.ts";
 import { bySite } from "#core/cluster/sites/sites.ts";
-import ClientBox from "./ClientBox.svelte";
-import CutWall from "./CutWall.svelte";
 import DiskGauge from "./DiskGauge.svelte";
-import { spreadOverFrames } from "./spread_over_frames.svelte.ts";
+import { fewAtOnce } from "./few_at_once.ts";
+import { partitionWalls, stageLinks } from "./geometry/stage_links.ts";
 import KnifeHint from "./KnifeHint.svelte";
-import RequestBubbles from "./RequestBubbles.svelte";
 import Link from "./Link.svelte";
 import MemberGlyph from "./MemberGlyph.svelte";
 import Message from "./Message.svelte";
 import QuorumArea from "./QuorumArea.svelte";
 import StageStroke from "./StageStroke.svelte";
-import WriteCopies from "./WriteCopies.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import HatchPattern from "#web/kit/HatchPattern.svelte";
-import { belongsTo, labelOf, withoutOverlaps } from "./message_labels.ts";
+import LoadFailure from "#web/kit/LoadFailure.svelte";
+import { belongsTo } from "./step_messages.ts";
+import { wordTools } from "./word_tools.svelte.ts";
+import { pageMeasure } from "./words/measure_text.svelte.ts";
+import type { Ground, StageFacts, Word } from "./words/word.ts";
 
 interface Props {
   form: StageForm;
   /** The name of this run, where two are shown. */
   run?: string;
   /** Overlays such as the headline and the legend. */
-  children?: Snippet<[RingLayout, { width: number; height: number }]>;
+  children?: Snippet<[RingLayout, { width: number; height: number; words: readonly Word[] }]>;
 }
 let { form, run, children }: Props = $props();
-
-const NEW_MARKS_PER_FRAME = 4;
-const LABELLED_CUTS_MAX = 4;
 
 const page = getPage();
 const session = getSession();
@@ -57,13 +50,9 @@ let width = $state(0);
 let height = $state(0);
 
 const wideForm = $derived(form === "tablet" || form === "large");
-const { members, cuts, troubles } = $derived(session.topology);
+const { members } = $derived(session.topology);
 const outside = $derived(members.flatMap(({ isVoter }, index) => (isVoter ? [] : [index])));
-const box = $derived.by(() => {
-  const [wide, high] = [Math.max(width, 200), Math.max(height, 150)];
-  const taken = form === "hero" || form === "phone" ? undefined : STAGE_EDGES;
-  return { width: wide, height: high, form, ...(taken && { taken }) };
-});
+const box = $derived(stageBox(form, { width, height }));
 const sites = $derived(siteViewFor(session.topology));
 /**
  * The layout of a cluster with sites, whose boxes and links take the place of the ring's links, water and
@@ -82,7 +71,13 @@ const sited = $derived.by(
 const layout = $derived.by(
   withStableIdentity((): RingLayout => sited ?? ringLayout(members.length, box, new Set(outside))),
 );
-const areas = $derived(sited?.boxes ?? areasOf(layout, form));
+const siteMarks = $derived.by(
+  withStableIdentity(() => {
+    if (sites === null || sited === null) return null;
+    const facts = sites.siteFacts(session.frame);
+    return sites.siteMarks(sited, { topology: session.topology, facts, text: sites.siteText(page.language) });
+  }),
+);
 const isReady = $derived(width > 0 && !awaitsSiteView(session.topology));
 const indexOf = $derived(new Map(members.map((member, index) => [member.id, index])));
 const pad = $derived((form === "phone" ? 52 : WATER_PAD) * layout.scale);
@@ -101,20 +96,7 @@ const markScale = $derived(
 const groups = $derived(session.connectivity.groups);
 const quorumGroup = $derived(session.connectivity.quorumGroup);
 const walls = $derived.by(
-  withStableIdentity(() =>
-    sited
-      ? []
-      : wallsBetween(
-          layout,
-          groups.map((group) => group.indexes),
-        ),
-  ),
-);
-/** A request on or beyond a wall would seem to belong to the other side. */
-const wallAreas = $derived(
-  walls
-    .flatMap(({ points }) => points.filter((_, at) => at % 5 === 0))
-    .map(({ x, y }) => ({ left: x - 16, right: x + 16, top: y - 16, bottom: y + 16 })),
+  withStableIdentity(() => (sited ? [] : partitionWalls(layout, session.connectivity))),
 );
 const wallScale = $derived(form === "strip" ? 0.72 : 1);
 /** The quorum's area is filled. Each group outside the quorum is only outlined. */
@@ -140,96 +122,96 @@ const askedPlaces = $derived.by(
     (session.questions.majority?.members ?? []).flatMap((id) => layout.places[indexOf.get(id) ?? -1] ?? []),
   ),
 );
-const waterLabel = $derived.by(() => {
-  const water = shores.find((shore) => shore.quorum);
-  if (!wideForm || walls.length === 0 || !water || !quorumGroup || members.length > 5) return null;
-  const text = page.text.stage.waterLabel(quorumGroup.indexes.length, session.connectivity.voterCount);
-  const place = waterLabelPlace(
-    { places: water.places, pad, labelWidth: axisWordWidth(text) },
-    layout,
-    walls,
-  );
-  return place && { ...place, text };
+const quorum = $derived.by(() => {
+  if (!wideForm || walls.length === 0 || quorumGroup === null || members.length > 5) return null;
+  const { indexes } = quorumGroup;
+  return {
+    text: page.text.stage.waterLabel(indexes.length, session.connectivity.voterCount),
+    members: indexes,
+  };
 });
 
 // The state of links changes seldom, the messages on them change all the time: the two are derived
 // separately.
 const links = $derived.by(
-  withStableIdentity(() =>
-    members.flatMap((a, aIndex) =>
-      members.slice(aIndex + 1).map((b, offset) => ({
-        key: `${a.id} ${b.id}`,
-        a: a.name,
-        b: b.name,
-        from: layout.places[aIndex]!,
-        to: layout.places[aIndex + 1 + offset]!,
-        state: linkState(cuts, a.id, b.id),
-        quality: faultBetween({ troubles }, a.id, b.id),
-        dead: [a, b].some(({ isUp, isPaused }) => !isUp && !isPaused),
-        isPartitioned: !groups.some(({ indexes }) =>
-          [aIndex, aIndex + 1 + offset].every((at) => indexes.includes(at)),
-        ),
-      })),
-    ),
-  ),
+  withStableIdentity(() => (sited ? null : stageLinks(session.topology, layout, walls))),
 );
-const singleCuts = $derived(links.filter(({ state, isPartitioned }) => state === "cut" && !isPartitioned));
-/** For each link, whether messages are on it now. */
-const active = $derived.by(
+const traffic = $derived.by(
   withStableIdentity(() => {
-    const busy = new Set(
-      session.frame.flights
-        .filter((flight) => !flight.dropped)
-        .flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]),
-    );
-    return links.map(({ key }) => busy.has(key));
+    const flying = session.frame.flights.filter((flight) => !flight.dropped);
+    const used = new Set(flying.flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]));
+    const level = session.tooFast || session.isCrowded ? "busy" : "active";
+    return (links ?? []).map(({ key }) => (used.has(key) ? level : "none"));
   }),
 );
 
+const thinOut = fewAtOnce();
+/** The messages that a reader can follow. */
+const flights = $derived(session.tooFast ? [] : thinOut(session.frame.flights, session.isCrowded));
 const bundles = $derived(
-  session.tooFast
-    ? []
-    : bundleFlights(session.frame.flights).flatMap((bundle) => {
-        const [a, b] = [indexOf.get(bundle.lead.from) ?? -1, indexOf.get(bundle.lead.to) ?? -1];
-        if (sites && sited) {
-          const way = sites.wayOf(sited, a, b);
-          return way === null ? [] : [{ ...bundle, ...way, stopAt: bundle.lead.dropped ? 0.3 : 1 }];
-        }
-        const [from, to] = [layout.places[a], layout.places[b]];
-        if (from === undefined || to === undefined) return [];
-        return [
-          { ...bundle, from, to, stopAt: bundle.lead.dropped ? stopShare(from, to, walls, layout) : 1 },
-        ];
-      }),
+  bundleFlights(flights).flatMap((bundle) => {
+    const [a, b] = [indexOf.get(bundle.lead.from) ?? -1, indexOf.get(bundle.lead.to) ?? -1];
+    if (sites && sited) {
+      const way = sites.wayOf(sited, a, b);
+      return way === null ? [] : [{ ...bundle, ...way, stopAt: bundle.lead.dropped ? 0.3 : 1 }];
+    }
+    const [from, to] = [layout.places[a], layout.places[b]];
+    if (from === undefined || to === undefined) return [];
+    return [{ ...bundle, from, to, stopAt: bundle.lead.dropped ? stopShare(from, to, walls, layout) : 1 }];
+  }),
 );
 
 /** While the visitor steps, only the step's own messages are large and labelled. */
 const isAside = (flight: Flight) => session.step !== null && !belongsTo(flight, session.step.event);
 
-const labels = $derived.by(() => {
-  const nowMs = session.now();
-  // The intro speaks of elections and heartbeats, and does not explain entries.
-  const isUnexplained = ({ kind }: Flight) => session.firstRun.active && kind.startsWith("append");
-  const wanted = bundles.flatMap(({ key, lead, from, to, stopAt }) => {
-    const text = labelOf(lead, page.text.stage.labels);
-    if (text === null || form === "strip" || isAside(lead) || isUnexplained(lead)) return [];
-    const progress = Math.min(stopAt, pausedProgress(flightProgress(lead, nowMs)));
-    return {
-      key,
-      text,
-      sentAtMs: lead.sentAtMs,
-      ...flightPose(from, to, progress, { ...layout, laneOffset: 28 }),
-    };
-  });
-  return new Map(withoutOverlaps(wanted).map(({ key, text }) => [key, text]));
-});
+/** Entries are drawn above heartbeats. */
+const layerOf = ({ lead: { summary } }: (typeof bundles)[number]): number =>
+  Number(typeof summary !== "string" && summary.entryCount > 0);
+const drawnBundles = $derived(bundles.toSorted((a, b) => layerOf(a) - layerOf(b)));
 
-const entering = spreadOverFrames<(typeof bundles)[number]>(NEW_MARKS_PER_FRAME);
-/** Entries are drawn above heartbeats, so that their labels stay readable. */
-const layerOf = ({ count, lead: { summary } }: (typeof bundles)[number]): number =>
-  Number(count === 1 && typeof summary !== "string" && summary.entryCount > 0);
-const drawnBundles = $derived(
-  (session.still ? bundles : entering(bundles)).toSorted((a, b) => layerOf(a) - layerOf(b)),
+function hasLabel(flight: Flight): boolean {
+  // The intro speaks of elections and heartbeats, and does not explain entries.
+  const isUnexplained = session.firstRun.active || session.isCrowded;
+  return !isAside(flight) && !(isUnexplained && flight.kind.startsWith("append"));
+}
+
+if (wordTools.loaded === null) void wordTools.load();
+const tools = $derived(wordTools.loaded);
+const clients = $derived.by(
+  withStableIdentity(() => (tools && wideForm ? tools.shownClients(session, width) : [])),
+);
+// The words are placed again only when one of these two changes.
+const facts = $derived.by(
+  withStableIdentity((): StageFacts | null => {
+    if (tools === null) return null;
+    const { frame, clientRequests, write } = session;
+    const requests = wideForm || form === "phone" ? tools.ownRequests(clientRequests.operations, frame) : [];
+    const shown = {
+      form,
+      links,
+      requests,
+      text: page.text,
+      flights: flights.filter(hasLabel),
+      write: write.shown,
+    };
+    return {
+      ...tools.stageFacts(frame, shown),
+      quorum,
+      clients: clients.map(({ who, caption }) => ({ who, caption })),
+    };
+  }),
+);
+const ground = $derived.by(
+  withStableIdentity((): Ground => {
+    const shortWalls = links?.flatMap(({ wall }) => wall ?? []) ?? [];
+    return { ...box, layout, walls, shortWalls, sites: siteMarks };
+  }),
+);
+const measure = pageMeasure(page);
+const words = $derived.by(
+  withStableIdentity(() =>
+    isReady && tools && facts ? tools.placeWords(facts, ground, measure.current) : [],
+  ),
 );
 
 let svg: SVGSVGElement | undefined = $state();
@@ -257,7 +239,9 @@ $effect(() => {
         <stop offset="0" class="tail-far" /><stop offset="1" class="tail-near" />
       </linearGradient>
     </defs>
-    {#if sites && sited && isReady}<sites.SiteGround layout={sited} />{:else if isReady}
+    {#if sites && sited && siteMarks && isReady}<sites.SiteGround
+        layout={sited}
+        marks={siteMarks} />{:else if isReady}
       {#each shores as shore (shore.key)}{#if !shore.quorum}<QuorumArea
             places={shore.places}
             {pad}
@@ -269,17 +253,10 @@ $effect(() => {
       {#if askedPlaces.length > 0}<g class="asked">
           <QuorumArea places={askedPlaces} {pad} quorum={true} />
         </g>{/if}
-      {#if waterLabel}<text class="note" x={waterLabel.x} y={waterLabel.y + 4} text-anchor="middle">
-          {waterLabel.text}
-        </text>{/if}
-      {#each links as link, at (link.key)}<Link {link} active={active[at] ?? false} {layout} />{/each}
-      {#each singleCuts as { key, from, to } (key)}
-        <CutWall
-          {from}
-          {to}
-          {layout}
-          label={singleCuts.length <= LABELLED_CUTS_MAX && form !== "strip" ? page.text.stage.cut : null} />
-      {/each}
+      {#each links ?? [] as link, at (link.key)}<Link
+          {link}
+          traffic={traffic[at] ?? "none"}
+          {layout} />{/each}
       {#each walls as { path } (path)}
         <g class="wall" aria-hidden="true">
           <path class="wall-knock" d={path} stroke-width={20 * wallScale} />
@@ -293,17 +270,11 @@ $effect(() => {
       {/each}
     {/if}
     {#if isReady}
-      {#if wideForm}<ClientBox {layout} {areas} {width} {height} />{/if}
-      {#if wideForm || form === "phone"}<RequestBubbles
-          {layout}
-          areas={[...areas, ...wallAreas]}
-          {width}
-          height={box.height} />{/if}
+      {#if tools}<tools.ClientBox {clients} {words} {layout} />{/if}
       {#each drawnBundles as bundle (bundle.key)}
         <Message
           flight={bundle.lead}
           count={bundle.count}
-          label={labels.get(bundle.key)}
           from={bundle.from}
           to={bundle.to}
           discRadius={sited ? 0 : layout.discRadius}
@@ -317,16 +288,22 @@ $effect(() => {
             {index}
             {layout}
             {form} />{/if}{/each}
-      {#if session.write.shown}<WriteCopies write={session.write.shown} {layout} />{/if}
+      {#if tools}
+        {#if session.write.shown}<tools.WriteCopies write={session.write.shown} {layout} {words} />{/if}
+        <tools.StageWords {words} names={members.map(({ name }) => name)} />
+      {/if}
       {#if svg && form !== "hero"}<StageStroke {layout} {sited} {svg} />{/if}
     {/if}
   </svg>
+  {#if wordTools.error}<div class="failure float">
+      <LoadFailure error={wordTools.error} retry={wordTools.load} />
+    </div>{/if}
   {#if panels.tool === "knife"}<KnifeHint />{/if}
-  <!-- These layouts have no account that counts the disks. -->
-  {#if session.write.shown && (form === "strip" || form === "embed")}<div class="gauge">
+  <!-- These layouts have no account that counts the disks. Sites leave no corner free. -->
+  {#if session.write.shown && !sited && (form === "strip" || form === "embed")}<div class="gauge">
       <DiskGauge write={session.write.shown} small />
     </div>{/if}
-  {#if width > 0}{@render children?.(layout, { width, height })}{/if}
+  {#if width > 0}{@render children?.(layout, { width, height, words })}{/if}
 </section>
 
 <style>
@@ -338,6 +315,11 @@ svg {
   inset: 0;
   touch-action: pinch-zoom;
   user-select: none;
+}
+.failure {
+  position: absolute;
+  inset: auto var(--s-12) var(--s-12);
+  padding: var(--s-12) var(--s-16);
 }
 .gauge {
   position: absolute;

@@ -1,12 +1,15 @@
 // The client boxes at the side of the stage: the clients of this page that sent a request lately, and the
 // state of their last one. All clients of the load share one box.
 
+import { isEtcdError } from "#core/base/etcd_error.ts";
 import { fromUtf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { OperationOutcome } from "#core/cluster/verification/history.ts";
+import { staleReadOf } from "#core/cluster/verification/stale_read.ts";
 import type { ClientRequest, ClientResponse, ClientResult } from "#core/member/io.ts";
 import { abbreviate } from "#core/base/abbreviate.ts";
 import { keyText, valueText } from "#core/base/printed_key.ts";
+import { fitEnd } from "#web/kit/geometry/text_fit.ts";
 import type { Strings } from "#web/text/en.ts";
 import type { ClientRequestRecord } from "../drawers/history_lanes.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
@@ -75,6 +78,9 @@ export interface OwnRequest {
   readonly outcome: OperationOutcome;
   /** The value that a read returned; null if there was none. */
   readonly found?: string | null;
+  readonly isSerializable?: boolean;
+  /** It has missed a write that was acknowledged before it began. False if that is not known. */
+  readonly isStale?: boolean;
 }
 
 const OWN_REQUEST_COUNT_MAX = 2;
@@ -102,25 +108,45 @@ export function ownRequests(
     .map((one) => {
       if ("what" in one) return one;
       const { member, request, response, outcome, returnedAtMs } = one;
-      const what = typed(request);
-      if (Math.floor(returnedAtMs ?? 0) > nowMs) return { member, what, outcome: "waiting" };
-      if (response?.kind !== "ok" || response.result.kind !== "range") return { member, what, outcome };
+      const asked = {
+        member,
+        what: typed(request),
+        isSerializable: request.kind === "range" && request.serializable,
+      };
+      if (Math.floor(returnedAtMs ?? 0) > nowMs) return { ...asked, outcome: "waiting" };
+      if (response?.kind !== "ok" || response.result.kind !== "range") return { ...asked, outcome };
       const [first] = response.result.kvs;
-      return { member, what, outcome, found: first ? shortText(first.value) : null };
+      const isStale = staleReadOf(one, operations) !== null;
+      return { ...asked, outcome, found: first ? shortText(first.value) : null, isStale };
     });
 }
 
 function typed(request: ClientRequest): string {
   switch (request.kind) {
     case "put":
-      return `put ${abbreviate(fromUtf8(request.key), 24)}=${abbreviate(fromUtf8(request.value), 24)}`;
+      return `put ${fitEnd(fromUtf8(request.key), 24)}=${abbreviate(fromUtf8(request.value), 24)}`;
     case "range":
-      return `get ${abbreviate(fromUtf8(request.key), 24)}`;
+      return `get ${fitEnd(fromUtf8(request.key), 24)}`;
     case "deleteRange":
-      return `del ${abbreviate(fromUtf8(request.key), 24)}`;
+      return `del ${fitEnd(fromUtf8(request.key), 24)}`;
     default:
       return request.kind;
   }
+}
+
+/**
+ * The answer to a client's last request, or how long it has been waiting.
+ * @param failure what the page's own client knows about a request that reached no member.
+ */
+export function clientCaption(client: ClientBoxData, failure: string | null, strings: Strings): string {
+  const { who, what, waitsMs, count, waitingCount, outcome, response } = client;
+  const text = strings.keys;
+  if (who === "load") return text.many(count, waitingCount);
+  if (waitsMs > 0) return text.waits(what, Math.round(waitsMs));
+  if (response === null) return what;
+  // Beside the ring there is no room for etcd's prefix.
+  if (isEtcdError(response)) return text.failed((failure ?? response.message).replace(/^etcdserver:\s*/, ""));
+  return answerLine(response.result, what, text) ?? strings.about(what, text.outcomes[outcome]);
 }
 
 /**

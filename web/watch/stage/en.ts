@@ -1,7 +1,19 @@
 // The texts of the stage in English.
 
 import type { Flight } from "#core/cluster/frame/frame.ts";
+import type { LinkQuality } from "#core/cluster/network/links.ts";
 import { flightsEn, flightText } from "./flights_en.ts";
+
+const peers = (names: readonly string[]) =>
+  names.length > 2 ? `${names.length} members` : names.join(" and ");
+
+function troubles({ delayMs, lossPerMille, duplicatePerMille }: LinkQuality): string[] {
+  return [
+    ...delayMs > 0 ? [`+${delayMs} ms`] : [],
+    ...lossPerMille > 0 ? [`${lossPerMille / 10}% loss`] : [],
+    ...duplicatePerMille > 0 ? [`${duplicatePerMille / 10}% duplicates`] : [],
+  ];
+}
 
 export const stageEn = {
   stage: {
@@ -28,14 +40,51 @@ export const stageEn = {
     you: "you",
     stale: "leader, stale",
     noMajority: "leader, no quorum",
+    briefly: { stale: ["leader,\nstale", "stale"], noMajority: ["leader,\nno quorum", "no quorum"] },
     starting: "starting",
+    because: (what: string, why: string) => `${what}: ${why}`,
+    /** Lists give a text in several lengths, the longest first. */
+    votes: {
+      itself: ["voted for itself", "for itself"],
+      for: (name: string) => [`voted for ${name}`, `for ${name}`],
+      refused: (name: string) => `refused ${name}`,
+    },
+    refusals: {
+      newerLog: "log behind",
+      votedFor: "already voted",
+      follows: "has a leader",
+      newerTerm: "old term",
+      mismatch: "log mismatch",
+    },
+    faults: {
+      slowDisk: (ms: number) => [`slow disk +${ms} ms`, "slow disk"],
+      fullDisk: ["disk full"],
+      tightDisk: ["disk nearly full", "low disk"],
+      damagedDisk: ["disk damaged", "bad disk"],
+      emptyDisk: ["disk wiped", "wiped"],
+      clock: (factor: number, isFast: boolean) => {
+        const pace = isFast ? "fast" : "slow";
+        return [`clock ${factor}× ${pace}`, `${pace} clock`];
+      },
+      isolated: ["isolated"],
+      receivesNothing: ["receives nothing", "no input"],
+      sendsNothing: ["sends nothing", "no output"],
+      cutFrom: (names: readonly string[]) => [`cut off from ${peers(names)}`, "cut link"],
+      cannotReach: (names: readonly string[]) => [`cannot send to ${peers(names)}`, "one-way cut"],
+      network: (link: LinkQuality) => [`network ${troubles(link).join(", ")}`, troubles(link)[0]!],
+      links: (link: LinkQuality, names: readonly string[]) => [
+        `${troubles(link).join(", ")} to ${peers(names)}`,
+        troubles(link)[0]!,
+      ],
+      link: (link: LinkQuality) => [troubles(link).join(", "), troubles(link)[0]!],
+      count: (count: number) => `${count} faults`,
+    },
+    staleRead: (value: string) => `got ${value}, stale`,
     notes: {
       answers: (count: number, peers: number) => `${count} of ${peers} respond`,
       votes: (have: number, needed: number) => `${have} ${have === 1 ? "vote" : "votes"}, needs ${needed}`,
       nearlyOut: "about to time out",
-      votedFor: (name: string) => `voted for ${name}`,
       keeps: (count: number) => (count === 1 ? "1 entry on its disk" : `${count} entries on its disk`),
-      wiped: "its disk is empty",
       starting: "reading its disk",
       refused: "cannot start",
       elsewhere: "runs in another tab",
@@ -47,6 +96,7 @@ export const stageEn = {
     },
     waterLabel: (count: number, size: number) => `quorum, ${count} of ${size}`,
     cut: "cut",
+    oneWay: "one way",
     paused: "Paused",
     resume: "Resume",
     onlyPicturePaused: "Only the picture is paused. The cluster keeps running.",
@@ -58,7 +108,6 @@ export const stageEn = {
     },
     heal: "Heal",
     healTitle: "Heal all links",
-    count: (count: number) => `×${count}`,
     key: {
       open: "Legend",
       follower: "follower",

@@ -1,54 +1,65 @@
-// What a message says on the stage. Heartbeats stay bare, and so does a message whose label would collide.
+// What messages say on the stage. Equal ones from one sender have one label, and heartbeats have none.
 
-import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { Flight } from "#core/cluster/frame/frame.ts";
-import type { Point } from "#web/kit/geometry/angles.ts";
-import type { stageEn } from "./en.ts";
+import { refusalIn } from "#core/cluster/frame/cast_votes.ts";
+import type { ClusterFrame, Flight } from "#core/cluster/frame/frame.ts";
+import { fitLabel } from "#web/kit/geometry/text_fit.ts";
+import type { Strings } from "#web/text/en.ts";
 import { entriesText } from "./flights_en.ts";
+import { reasonText } from "./words/member_facts.ts";
+import type { MessageFacts, Wordings } from "./words/word.ts";
+import { forwardsWrite, type WriteProgress, writesIn } from "./write_progress.ts";
 
-/** Labels closer than this, in pixels, would overlap. */
-const APART = { x: 66, y: 22 };
+/** Only a sender's newest labels are shown. */
+const SENDER_LABEL_COUNT_MAX = 2;
 
-export function labelOf({ kind, reject, summary }: Flight, text: typeof stageEn.stage.labels): string | null {
-  if (typeof summary === "string") return null;
+interface Labelled {
+  readonly flights: readonly Flight[];
+  readonly write: WriteProgress | null;
+  readonly text: Strings;
+}
+
+export function messageFacts(frame: ClusterFrame, shown: Labelled): MessageFacts[] {
+  const byLabel = new Map<string, MessageFacts>();
+  for (const flight of shown.flights.toSorted((a, b) => a.sentAtMs - b.sentAtMs)) {
+    const sender = frame.members.findIndex(({ id }) => id === flight.from);
+    const wordings = sender < 0 ? [] : labelOf(flight, frame, shown);
+    if (wordings.length > 0) byLabel.set(`${sender} ${wordings[0]}`, { sender, kind: flight.kind, wordings });
+  }
+  const all = [...byLabel.values()];
+  return all.filter((label) =>
+    all.filter(({ sender }) => sender === label.sender).slice(-SENDER_LABEL_COUNT_MAX).includes(label)
+  );
+}
+
+function labelOf(flight: Flight, frame: ClusterFrame, { write, text: { stage } }: Labelled): Wordings {
+  const { kind, reject, summary } = flight;
+  if (typeof summary === "string") return [];
+  const text = stage.labels;
+  const no = (reason: string | null) =>
+    reason === null ? [text.no] : [stage.because(text.no, reason), text.no];
   switch (kind) {
     case "vote":
     case "preVote":
     case "snapshot":
     case "readIndex":
     case "timeoutNow":
-      return text[kind];
+      return [text[kind]];
     case "voteReply":
     case "preVoteReply":
-      return reject ? text.no : text.yes;
-    case "append":
-      return summary.entryCount === 0 ? null : text.entries(entriesText(summary), summary.entryCount);
-    case "appendReply":
-      // A reply without an index only tells an old leader of a newer term.
-      return reject || summary.index === 0 ? text.no : text.has(summary.index);
-    default:
-      return null;
-  }
-}
-
-/** Whether a step's member has sent this message because of that step. */
-export function belongsTo(
-  { kind, from, to, sentAtMs }: Flight,
-  { member, atMs, event }: ClusterEvent,
-): boolean {
-  const peer = event.kind === "probe" ? event.peer : event.kind === "voteCast" ? event.for : to;
-  return from === member && to === peer && sentAtMs >= Math.floor(atMs) && !kind.startsWith("heartbeat");
-}
-
-/** Of the labels that would overlap, keeps that of the newest message, which belongs to the current step. */
-export function withoutOverlaps<Label extends Point & { readonly sentAtMs: number }>(
-  labels: readonly Label[],
-): Label[] {
-  const kept: Label[] = [];
-  for (const label of labels.toSorted((a, b) => a.sentAtMs - b.sentAtMs).reverse()) {
-    if (kept.every(({ x, y }) => Math.abs(x - label.x) > APART.x || Math.abs(y - label.y) > APART.y)) {
-      kept.push(label);
+      return reject ? no(reasonText(refusalIn(frame, flight), stage)) : [text.yes];
+    case "propose":
+      return forwardsWrite(flight, write) ? [fitLabel(write!.label, 14)] : [];
+    case "append": {
+      if (summary.entryCount === 0) return [];
+      const entries = text.entries(entriesText(summary), summary.entryCount);
+      const [only] = summary.entryCount === 1 ? writesIn(flight, frame.members) : [];
+      return only === undefined ? [entries] : [stage.because(entries, fitLabel(only.label, 14)), entries];
     }
+    case "appendReply":
+      if (reject) return no(stage.refusals.mismatch);
+      // A reply without an index only tells an old leader of a newer term.
+      return summary.index === 0 ? no(stage.refusals.newerTerm) : [text.has(summary.index)];
+    default:
+      return [];
   }
-  return kept;
 }

@@ -2,7 +2,7 @@
 // message marks and timer hands move, and each of them registers a callback with the ticker. Without
 // callbacks, or while the clock is paused, the loop stops.
 //
-// Messages move in every animation frame, or in fewer while there are only heartbeats. Slow parts, such as
+// Messages move in every animation frame, or in fewer while no single one matters. Slow parts, such as
 // timer hands and the time bar, move only in steps of a pixel, and all of them in the same animation frame:
 // any change, however small, makes the browser redraw the area around it. Between steps, the loop rests.
 
@@ -18,7 +18,7 @@ const CALM_INTERVAL_MS = 250;
 const IDLE_INTERVAL_MS = 30;
 
 export interface Pace {
-  /** Whether only heartbeats move. */
+  /** Whether no message needs following: only heartbeats move, or too many others. */
   idle(): boolean;
   /** Whether marks move in steps: the visitor prefers reduced motion, or the clock is paused. */
   calm(): boolean;

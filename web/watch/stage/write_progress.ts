@@ -4,7 +4,7 @@ import type { LogIndex, MemberId, Term } from "#core/base/ids.ts";
 import type { Account } from "#core/cluster/account/account.ts";
 import type { ClusterFrame, Flight, HostedMember } from "#core/cluster/frame/frame.ts";
 import { quorumIn, votersOf } from "#core/cluster/frame/quorum.ts";
-import type { EntrySafety, LogCell } from "#core/member/view/view.ts";
+import { type EntrySafety, type LogCell, SHOWN_KEY } from "#core/member/view/view.ts";
 
 export interface WriteProgress {
   /** The ID and time of its section in the account. */
@@ -85,6 +85,17 @@ function copiesOf(frame: ClusterFrame, entry: WriteProgress["entry"]) {
     ? "spreading"
     : "open";
   return { entry, copies, diskCount, voterCount: voters.length, needed, phase } as const;
+}
+
+/** A member's copy, if the stage draws it. Once applied, the shown key has a label of its own. */
+export function shownCopy({ copies, label }: WriteProgress, index: number): EntrySafety | null {
+  const safety = copies[index] ?? null;
+  return safety === "applied" && label.startsWith(`${SHOWN_KEY}=`) ? null : safety;
+}
+
+/** Whether this message takes the write from a follower to the leader. */
+export function forwardsWrite({ kind, from, sentAtMs }: Flight, write: WriteProgress | null): boolean {
+  return kind === "propose" && write?.phase === "asked" && write.asked === from && sentAtMs >= write.atMs;
 }
 
 /** The writes of clients that an append carries, oldest first. */

@@ -57,7 +57,7 @@ export class SimPicture {
     const hasRandomDrift = clockDriftPerMille > 0;
     const gone = run.sim.ids.filter((id) => isGone(run, id));
     const members = run.sim.ids.filter((id) => !gone.includes(id)).map((id): HostedMember => {
-      const { info, state, why, refusal, member, wiped } = run.sim.member(id);
+      const { info, state, why, refusal, member, wiped, hasTightDisk } = run.sim.member(id);
       const diskFault = run.sim.diskFault(id);
       const tickEveryMs = run.sim.tickEveryMs(id);
       const seen = member === null
@@ -75,6 +75,8 @@ export class SimPicture {
         ...(diskFault === null ? {} : { disk: diskFault }),
         ...(hasRandomDrift || tickEveryMs === tickMs ? {} : { tickEveryMs }),
         ...(wiped ? { wiped } : {}),
+        ...(hasTightDisk && { hasTightDisk }),
+        ...(hasDamagedDisk(run, id) && { hasDamagedDisk: true }),
       };
     });
     const waiting = newcomersIn(run, members);
@@ -236,6 +238,18 @@ function faultsOf(run: SimRun): readonly LinkFault[] {
     const isHealthy = delayMs === 0 && lossPerMille === 0 && duplicatePerMille === 0;
     return isHealthy ? [] : [{ from, to, delayMs, lossPerMille, duplicatePerMille }];
   });
+}
+
+/** The simulator also counts a wipe as damage, and for ever. After one, only the run's actions tell the two apart. */
+function hasDamagedDisk(run: SimRun, id: MemberId): boolean {
+  const { damaged, wiped } = run.sim.member(id);
+  if (!damaged || wiped) return false;
+  if (!run.sim.restartedEmpty.includes(id)) return true;
+  const done = run.actions.slice(0, run.actions.length - run.aheadCount);
+  const last = done.findLast(({ action }) =>
+    (action.kind === "corruptDisk" || action.kind === "wipe") && action.member === id
+  );
+  return last?.action.kind === "corruptDisk";
 }
 
 /** Whether the member was removed and has stopped. */

@@ -18,7 +18,7 @@ import { resized } from "../course/size_comparison.ts";
 import { parseScenario } from "../parse.ts";
 import type { ScenarioRunner } from "../scenario_runner.ts";
 import { workingLeader } from "../conditions/parts.ts";
-import { type StaleRead, staleReadOf } from "../scene/clients.ts";
+import { type StaleRead, staleReadOf } from "#core/cluster/verification/stale_read.ts";
 import { type GoalName, type Guide, GUIDES } from "./guides.ts";
 import { type Move, type MoveRules, type Offer, offersIn, repairOf } from "./moves.ts";
 import { holds, newestWriteIn, type Position } from "./position.ts";

@@ -1,9 +1,9 @@
 // The clients in a lesson's picture. A run knows only requests and watches, so the latest write, read, operator's
 // request and watch at each member count as one client each.
 
-import { fromUtf8 } from "#core/base/bytes.ts";
 import type { MemberId, Revision } from "#core/base/ids.ts";
 import type { ClientOperation } from "#core/cluster/verification/history.ts";
+import { type StaleRead, staleReadOf } from "#core/cluster/verification/stale_read.ts";
 import type { Journal } from "../journal.ts";
 import { PROXY_STREAM } from "../proxy.ts";
 
@@ -25,13 +25,6 @@ export interface Watcher {
   /** Null stands for a deletion. */
   readonly values: readonly (string | null)[];
   readonly failure: "compacted" | "broken" | null;
-}
-
-/** A read returned `value`, although a write of `newer` had been acknowledged before it began. */
-export interface StaleRead {
-  readonly key: string;
-  readonly value: string;
-  readonly newer: string;
 }
 
 /** More do not fit side by side on a phone. */
@@ -76,21 +69,4 @@ function callerKindOf({ request: { kind } }: ClientOperation): Caller["kind"] {
   if (kind === "range" || kind === "leaseTimeToLive") return "reader";
   const isWrite = kind === "put" || kind === "txn" || kind === "deleteRange" || kind.startsWith("lease");
   return isWrite ? "writer" : "operator";
-}
-
-export function staleReadOf(read: ClientOperation, operations: readonly ClientOperation[]): StaleRead | null {
-  const { request, response } = read;
-  if (request.kind !== "range" || !request.serializable || request.revision > 0) return null;
-  if (response === null || response.kind === "error" || response.result.kind !== "range") return null;
-  const [found] = response.result.kvs;
-  if (found === undefined) return null;
-  const key = fromUtf8(found.key);
-  for (const { request: write, response: reply, returnedAt } of operations.toReversed()) {
-    if (write.kind !== "put" || fromUtf8(write.key) !== key || reply === null || reply.kind === "error") {
-      continue;
-    }
-    const isMissed = returnedAt! < read.invokedAt && reply.header.revision > found.modRevision;
-    if (isMissed) return { key, value: fromUtf8(found.value), newer: fromUtf8(write.value) };
-  }
-  return null;
 }

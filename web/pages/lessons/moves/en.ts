@@ -1,7 +1,7 @@
 // The texts of a step with free moves, beside those of "What happened". zh.ts has the same shape.
 
 import type { Verb } from "#core/teaching/lessons/moves/moves.ts";
-import type { StaleRead } from "#core/teaching/lessons/scene/clients.ts";
+import type { StaleRead } from "#core/cluster/verification/stale_read.ts";
 import type { Refusal } from "./votes.ts";
 
 export const movesEn = {

@@ -121,7 +121,11 @@ export function linkPath(
   }`;
 }
 
-/** Messages on one link in one direction that are too many to tell apart become one mark with a count. */
+export function segmentPath({ from, to }: { readonly from: Point; readonly to: Point }): string {
+  return `M${round(from.x)} ${round(from.y)}L${round(to.x)} ${round(to.y)}`;
+}
+
+/** Messages on one link in one direction that are too many to tell apart become one stacked mark. */
 export interface FlightBundle<F> {
   /** Stable for as long as the mark is shown: the message's id, or the lane of a bundle. */
   readonly key: string;

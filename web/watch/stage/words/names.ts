@@ -1,0 +1,126 @@
+// Places the members' names. They depend on nothing but the ground, so they never move while a run plays.
+
+import { LABEL_REACH, type LabelSide } from "#web/kit/geometry/ring_layout.ts";
+import { fitLabel } from "#web/kit/geometry/text_fit.ts";
+import { isSmallDisc, ringsRadius, valuePlace } from "../geometry/disc_parts.ts";
+import type { Size } from "../geometry/room.ts";
+import { blockOf, FONT_SIZE_MIN, FONT_SIZES } from "./blocks.ts";
+import type { Board, Spot, Wish } from "./board.ts";
+import { anywhere, apartFrom, closeTo, outside } from "./spots.ts";
+import type { Ground, MeasureText, MemberFacts } from "./word.ts";
+
+const ANGLES: Readonly<Record<LabelSide, number>> = { right: 0, below: 90, left: 180, above: -90 };
+/** The lengths to which names are cut, in Latin letters, until all of them fit. */
+const NAME_LENGTHS = [28, 18, 12, 9, 6];
+/** Pixels, in the font of a name. No name takes more than half of the stage's width. */
+const LETTER_WIDTH = 8.5;
+/** The width of a usual role, in font sizes. */
+const ROLE_WIDTH = 4.2;
+
+/** One way to write all names. They get shorter together, so that none takes another's room. */
+interface Attempt {
+  readonly texts: readonly string[];
+  readonly fontSize: number;
+  /** Pixels that stay free after each name above or below its disc. */
+  readonly roleWidth: number;
+  readonly reach: "home" | "close" | "apart" | "anywhere";
+}
+
+/** @returns whether a name above or below its disc has room for a role on its line. */
+export function placeNames(board: Board, members: readonly MemberFacts[], measure: MeasureText): boolean {
+  const before = board.words;
+  for (const attempt of attemptsFor(members.map(({ name }) => name), board.ground)) {
+    board.words = before;
+    const fits = members.every((member, index) =>
+      board.place(nameWish({ member, index, attempt }, board.ground, measure)) !== null
+    );
+    if (!fits) continue;
+    board.words = board.words.map((word) => {
+      if (word.kind !== "name") return word;
+      return { ...word, box: { ...word.box, right: word.box.left + word.lines[0]!.width } };
+    });
+    return attempt.roleWidth > 0;
+  }
+  return false;
+}
+
+/** A shorter name in its usual place is better than a long one elsewhere, where it could be another's. */
+function* attemptsFor(names: readonly string[], { form, width }: Ground): Iterable<Attempt> {
+  const sizes = FONT_SIZES[form];
+  const lengths = NAME_LENGTHS.filter((length, at) => length * LETTER_WIDTH <= width / 2 || at > 1);
+  const versions = lengths.map((length) => shortNames(names, length));
+  const cuts = [...new Map(versions.map((texts) => [texts.join(), texts])).values()];
+  const roleWidths = names.length <= 5 ? [ROLE_WIDTH * sizes.role, 0] : [0];
+  const small = { fontSize: FONT_SIZE_MIN, roleWidth: 0 };
+  for (const reach of ["home", "close"] as const) {
+    for (const texts of reach === "home" ? cuts.slice(0, 2) : cuts.slice(-3)) {
+      for (const roleWidth of roleWidths) yield { texts, fontSize: sizes.name, roleWidth, reach };
+      if (reach === "close" || cuts.length > 1) yield { ...small, texts, reach };
+    }
+  }
+  yield { ...small, texts: cuts.at(-1)!, reach: "apart" };
+  yield { ...small, texts: shortNames(names, 3), reach: "close" };
+  yield { ...small, texts: shortNames(names, 3), reach: "anywhere" };
+}
+
+/** Cuts names to a length, and keeps the part that tells them apart: "etcd…-1a", "…3". */
+export function shortNames(names: readonly string[], length: number): readonly string[] {
+  const cutAll = (cut: (letters: readonly string[]) => string) =>
+    names.map((name) => fitLabel(name, length) === name ? name : cut([...name]));
+  const [first = [], ...others] = names.map((name) => [...name]);
+  const sharedCount = first.findIndex((letter, at) => others.some((other) => other[at] !== letter));
+  const tailCount = Math.ceil((length - 1) / 2);
+  const headOf = (letters: readonly string[]) => letters.slice(0, length - 1 - tailCount).join("");
+  const ways = [
+    cutAll((letters) => `${length > 3 ? headOf(letters) : ""}…${letters.slice(-tailCount).join("")}`),
+    cutAll((letters) => fitLabel(letters.join(""), length)),
+    cutAll((letters) => `…${fitLabel(letters.slice(Math.max(sharedCount, 0)).join(""), length - 1)}`),
+  ];
+  const distinct = ways.find((texts) => new Set(texts).size === new Set(names).size);
+  return distinct ?? shortNames(names, length + 1);
+}
+
+function nameWish(
+  { member, index, attempt }: { member: MemberFacts; index: number; attempt: Attempt },
+  ground: Ground,
+  measure: MeasureText,
+): Wish {
+  const { layout } = ground;
+  const { labelSide } = layout.places[index]!;
+  const name = blockOf(
+    [{ text: attempt.texts[index]!, fontSize: attempt.fontSize, style: "strong" }],
+    measure,
+  );
+  const roleWidth = labelSide === "above" || labelSide === "below" ? attempt.roleWidth : 0;
+  function* spots(size: Size): Iterable<Spot> {
+    yield* homesOf(index, ground, size);
+    if (attempt.reach === "home" || (attempt.roleWidth > 0 && ground.sites)) return;
+    yield* closeTo(index, layout, size);
+    if (attempt.reach !== "close") yield* apartFrom(index, layout, size);
+    if (attempt.reach === "anywhere") yield* anywhere(layout.places[index]!, ground);
+  }
+  return {
+    key: `name ${index}`,
+    kind: "name",
+    member: index,
+    detail: member.isRemoved ? "removed" : null,
+    options: [{ block: { ...name, width: name.width + roleWidth }, spots }],
+  };
+}
+
+/** The places that the layout has left for a name. */
+function* homesOf(index: number, { layout, form }: Ground, size: Size): Iterable<Spot> {
+  const place = layout.places[index]!;
+  const belowValue = valuePlace(place, layout).y - place.y + (isSmallDisc(layout) ? 9 : 10.5);
+  const hasValueBetween = place.labelSide === "below" && form !== "strip";
+  const tight = Math.max(ringsRadius(layout) + 1, hasValueBetween ? belowValue : 0);
+  const beyondWater = (LABEL_REACH[form] - (form === "hero" && place.labelSide === "below" ? 16 : 2)) *
+    layout.scale;
+  for (const radius of place.inSite ? [tight] : [Math.max(beyondWater, tight), tight + 4]) {
+    const home = outside(place, { radius, angle: ANGLES[place.labelSide] }, size);
+    // Two names below a ring lean away from each other, if they have to.
+    const away = Math.sign(place.x - layout.centre.x);
+    const lean = Math.max(0, size.width / 2 + 6 - Math.abs(home.x - layout.centre.x));
+    yield place.inSite ? home : { x: home.x + away * lean, y: home.y };
+  }
+}
