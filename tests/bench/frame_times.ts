@@ -27,13 +27,13 @@ interface TraceEvent {
  */
 const CATEGORIES = ["toplevel", "disabled-by-default-devtools.timeline.frame"];
 
-/** Milliseconds of main-thread work in each frame of `durationMs`, sorted. */
+/** Milliseconds of main-thread work in each frame of `durationMs` of the page's time, sorted. */
 export async function frameTimes(page: Page, durationMs: number): Promise<readonly number[]> {
   const browser = page.context().browser()!;
   await browser.startTracing(page, {
     categories: CATEGORIES,
   });
-  await page.waitForTimeout(durationMs);
+  await waitInPage(page, durationMs);
   const { traceEvents } = JSON.parse((await browser.stopTracing()).toString()) as {
     traceEvents: readonly TraceEvent[];
   };
@@ -53,6 +53,10 @@ export async function frameTimes(page: Page, durationMs: number): Promise<readon
     return inside.reduce((sum, { tdur }) => sum + tdur!, 0) / 1_000;
   });
   return costs.sort((a, b) => a - b);
+}
+
+export async function waitInPage(page: Page, durationMs: number): Promise<void> {
+  await page.evaluate((ms) => new Promise((resolve) => setTimeout(resolve, ms)), durationMs);
 }
 
 /** The main thread of the page's renderer: the thread that begins most frames. */

@@ -6,26 +6,19 @@ import { mean } from "d3";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { closeAll, visit } from "../support/browser.ts";
-import { frameTimes, quantile } from "./frame_times.ts";
+import { frameTimes, quantile, waitInPage } from "./frame_times.ts";
+import { stepTime } from "./stepped_time.ts";
 
 declare const flotilla: FlotillaConsole;
 
 const ROUND_COUNT = 5;
+const FRAMES_PER_SECOND = 60;
 const LONG_LOAD = { scale: 1 / 40, realMs: 25 * 60_000 };
 
 await medianOf("page, first visit to running members, ms", () => firstMembersMs());
-await frames("frame, 5 members in teaching time, ms", 5, async () => {});
-await frames("frame, 9 members under Stress, ms", 9, async (page) => {
-  await page.evaluate(() => {
-    // Eight writers, each of which writes again as soon as its last write is answered.
-    const write = (hand: number, count: number): void => {
-      flotilla.put(`k${hand}`, String(count)).catch(() => {}).finally(() =>
-        setTimeout(() => write(hand, count + 1), 5)
-      );
-    };
-    for (let hand = 0; hand < 8; hand++) write(hand, 1);
-  });
-});
+await idleFrames();
+await steppedLoad();
+await longestLiveFrame();
 await framesAfterLongLoad();
 await scrubbing();
 await measuringAll();
@@ -49,24 +42,58 @@ async function medianOf(what: string, measure: () => Promise<number>): Promise<v
   report(what, quantile(times, 0.5), `${Math.round(times[0]!)} to ${Math.round(times.at(-1)!)}`);
 }
 
-/**
- * Main-thread milliseconds of a frame. Target for the 95th percentile: 8 for five members, 14 for nine under
- * load.
- */
-async function frames(what: string, size: number, begin: (page: Page) => Promise<void>): Promise<void> {
+/** Main-thread milliseconds of a frame. Target for the 95th percentile: 8. */
+async function idleFrames(): Promise<void> {
   await visit("site", async (page, url) => {
-    await openWith(page, url, size);
+    await openWith(page, url, 5);
     await page.evaluate(() => flotilla.speed(1 / 80));
-    await begin(page);
-    await page.waitForTimeout(2_000);
+    await waitInPage(page, 2_000);
     const costs = await frameTimes(page, 8_000);
-    report(
-      what,
-      quantile(costs, 0.95),
-      `p95; median ${quantile(costs, 0.5).toFixed(1)}, ${costs.length} frames`,
-      1,
-    );
+    const note = `p95; median ${quantile(costs, 0.5).toFixed(1)}, ${costs.length} frames`;
+    report("frame, 5 members in teaching time, ms", quantile(costs, 0.95), note, 1);
   });
+}
+
+/** Main-thread milliseconds in a second of a simulated run under load. Target: at most 5% of the frames are late. */
+async function steppedLoad(): Promise<void> {
+  await visit("site", async (page, url) => {
+    await page.goto(`${url}#/run?n=9&s=7`);
+    await page.locator("[data-member]").first().waitFor();
+    await page.evaluate(stepTime);
+    await page.evaluate(async () => {
+      flotilla.speed(1);
+      flotilla.resumeClock();
+      while (flotilla.run().nowMs < 700) await new Promise(requestAnimationFrame);
+    });
+    await page.evaluate(startWriters);
+    await waitInPage(page, 3_000);
+    const costs = await frameTimes(page, 6_000);
+    const lateShare = costs.filter((ms) => ms > 1_000 / FRAMES_PER_SECOND).length / costs.length;
+    const note = `p95 of a frame ${quantile(costs, 0.95).toFixed(1)}, ${(100 * lateShare).toFixed(0)}% late`;
+    report("9 members, 8 writers, stepped, ms/s", mean(costs)! * FRAMES_PER_SECOND, note);
+  });
+}
+
+/** The same load on live members. A percentile would depend on how many frames the machine drops. Target: 50. */
+async function longestLiveFrame(): Promise<void> {
+  await visit("site", async (page, url) => {
+    await openWith(page, url, 9);
+    await page.evaluate(startWriters);
+    await waitInPage(page, 2_000);
+    const costs = await frameTimes(page, 8_000);
+    report("9 live members, 8 writers, longest frame", costs.at(-1)!, `ms; of ${costs.length} frames`);
+  });
+}
+
+/** Runs in the page. Each of eight writers writes again as soon as its last write is answered. */
+function startWriters(): void {
+  const write = (writer: number, count: number): void => {
+    flotilla.put(`k${writer}`, String(count)).catch(() => {}).finally(() =>
+      setTimeout(() => write(writer, count + 1), 5)
+    );
+  };
+  flotilla.speed(1 / 80);
+  for (let writer = 0; writer < 8; writer++) write(writer, 1);
 }
 
 /**
