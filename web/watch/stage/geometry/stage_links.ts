@@ -65,8 +65,8 @@ export function oneWayLanes(
     from: pointOf(flightPose(start, end, 0, options)),
     to: pointOf(flightPose(start, end, share, options)),
   });
-  // Stopped messages wait in the middle, just before the wall.
-  return { open: lane(sender, receiver, 1), stopped: lane(receiver, sender, 0.6) };
+  // Stopped messages wait in the middle, just before the wall. The arrow ends before the receiver's copy of a write.
+  return { open: lane(sender, receiver, 0.85), stopped: lane(receiver, sender, 0.6) };
 }
 
 function shortWall(link: Segment & { readonly state: LinkState }, layout: RingLayout): Segment {
