@@ -1,6 +1,7 @@
 // Holds the sections of an account in time order, within limits. Sections and lines are replaced instead of
 // changed, so a reader can keep and compare them.
 
+import { changesMembers } from "../../member/facts/event_facts.ts";
 import { fateOf, isWrite } from "./fates.ts";
 import type { Commit, Heading, Line, LoadCounts, Outcome, Section } from "./lines.ts";
 
@@ -78,7 +79,7 @@ export class Ledger {
     const section = this.#sections.get(id);
     if (section === undefined) return;
     const { fates = [] } = section;
-    const fate = fateOf(outcome, isWrite(summary));
+    const fate = fateOf(outcome, isWrite(summary) || changesMembers(summary));
     const before = fates.at(-1)?.fate.kind;
     // A client that still waits, or gives up, learns nothing new about a destroyed write.
     if (before === fate.kind || (before === "destroyed" && "progress" in outcome)) return;

@@ -233,7 +233,7 @@ export type Fate =
   | { readonly kind: "refused" }
   /** The client got no response, and nothing more is known. */
   | { readonly kind: "unanswered" }
-  /** A handover or a change of the members. */
+  /** A handover or a change of the members that its client saw succeed. */
   | { readonly kind: "done" }
   | Pick<Extract<Outcome, { kind: "read" }>, "kind" | "key" | "found"> & { readonly isStale: boolean };
 
@@ -248,12 +248,25 @@ export type Progress =
   }
   /** The leader needs its peers: to confirm a read, or to agree to a change. */
   | { readonly kind: "unconfirmed" | "undecided"; readonly leader: MemberId; readonly tally: Tally }
+  | {
+    readonly kind: "handover";
+    readonly leader: MemberId;
+    readonly target: MemberId;
+    readonly holdUp: HandoverHoldUp;
+  }
   | ({ readonly kind: "replicating" | "unapplied" } & Commit)
   | ({ readonly kind: "discarded" } & Loss)
   | { readonly kind: "unreceived"; readonly member: MemberId }
   /** It went to a leader that its member knew only for a while. */
   | { readonly kind: "passedOn"; readonly member: MemberId }
   | { readonly kind: "unknown" };
+
+export type HandoverHoldUp =
+  | { readonly kind: "unreachable"; readonly obstacle: Obstacle }
+  /** As of the request. */
+  | { readonly kind: "behind"; readonly match: LogIndex; readonly last: LogIndex }
+  /** Whether the leader's order to campaign has reached the target. */
+  | { readonly kind: "untold" | "told" };
 
 export interface Commit {
   readonly leader: MemberId;

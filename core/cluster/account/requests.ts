@@ -1,9 +1,15 @@
 // The lines about clients' requests. Each request has a heading, a line that is open until its client has an
-// answer, and a further line if a write is committed or lost after that.
+// answer, and a further line if its entry is committed or lost after that.
 
 import { ETCD_ERRORS } from "../../base/etcd_error.ts";
 import type { LogIndex, MemberId } from "../../base/ids.ts";
-import type { EventFacts, RequestFacts, RequestSummary } from "../../member/facts/event_facts.ts";
+import {
+  changesMembers,
+  type EventFacts,
+  type LoggedRequest,
+  type RequestFacts,
+  type RequestSummary,
+} from "../../member/facts/event_facts.ts";
 import { CANCELLED, type TraceEvent } from "../../member/trace.ts";
 import type { OperatorEvent } from "../actions/operator_event.ts";
 import { CommittedWrites } from "./committed_writes.ts";
@@ -11,7 +17,7 @@ import { EntryCopies } from "./entry_copies.ts";
 import { isWrite } from "./fates.ts";
 import type { KnownCluster } from "./known_cluster.ts";
 import { type Ledger, type LineRef, REQUEST_COUNT_MAX } from "./ledger.ts";
-import type { MembershipChange, Obstacle, Outcome, Progress, Tally } from "./lines.ts";
+import type { HandoverHoldUp, MembershipChange, Obstacle, Outcome, Progress, Tally } from "./lines.ts";
 import { Loads } from "./loads.ts";
 import { membershipChange } from "./log_changes.ts";
 
@@ -19,8 +25,8 @@ interface Request extends Omit<RequestFacts, "leader"> {
   readonly member: MemberId;
   readonly requestId: number;
   readonly line: LineRef;
-  /** Null unless it is a write. */
-  readonly copies: EntryCopies | null;
+  /** Null unless it is a write, or a change of the members that a leader has appended. */
+  copies: EntryCopies | null;
   /** The leader that its member relies on, and what has kept messages from getting there. */
   leader: MemberId | null;
   obstacle: Obstacle | null;
@@ -31,6 +37,10 @@ interface Request extends Omit<RequestFacts, "leader"> {
   /** Whether its entry is known to have been on a majority of the disks. */
   hadMajority?: boolean;
   isLost?: boolean;
+  /** Whether the target of a handover has got the order to campaign. */
+  isTargetTold?: boolean;
+  /** What has kept messages from that target. It stays after a repair, when the leader has given up. */
+  targetObstacle?: Obstacle | null;
 }
 
 type Sent = NonNullable<OperatorEvent["sent"]>;
@@ -43,7 +53,7 @@ export class Requests {
   readonly committed: CommittedWrites;
   readonly #ledger: Ledger;
   readonly #cluster: KnownCluster;
-  /** Requests without an answer, and writes whose fate is undecided. */
+  /** Requests without an answer, and those whose entry may still be committed. */
   readonly #open = new Set<Request>();
   readonly #unreceived = new Set<LineRef>();
   /** A simulated request still reaches a member that crashes and restarts within the instant. */
@@ -68,13 +78,18 @@ export class Requests {
 
   /** A change of the voters is told by the response to its request, if there is one. */
   tellChange(change: MembershipChange): void {
-    const request = [...this.#open].find((one) => !one.change && isAskedFor(change, one.summary));
+    const request = [...this.#open].find((one) =>
+      !one.isAnswered && !one.change && isAskedFor(change, one.summary)
+    );
     if (request) request.change = change;
     else this.#ledger.add(change);
   }
 
   take(member: MemberId, event: TraceEvent): void {
     if (event.kind === "requested") return this.#begin(member, event);
+    if (event.kind === "appended" && event.facts?.leaderCommit === null) {
+      event.facts.entries.forEach(this.#findChange);
+    }
     if (event.kind === "responded") this.loads.answer(member, event.requestId, event.outcome === "ok");
     this.committed.take(member, event);
     for (const request of this.#open) {
@@ -82,6 +97,10 @@ export class Requests {
       if (request.isAnswered) continue;
       if (event.kind === "readConfirmed" && event.reader === request.member) {
         request.confirmation = { leader: member, tally: this.#cluster.repliesTo(member, event) };
+      }
+      if (isOrderToCampaign(request, member, event)) {
+        request.isTargetTold = true;
+        this.#showWaiting(request);
       }
       if (member !== request.member) continue;
       if (event.kind === "responded" && event.requestId === request.requestId) this.#answer(request, event);
@@ -158,6 +177,19 @@ export class Requests {
     this.#route(request, facts.leader);
   }
 
+  /**
+   * Gives a change that a leader has appended to the newest request for it. An entry's ID begins with the end of
+   * its proposer's, which is the member that was asked, or for a promotion the leader.
+   */
+  readonly #findChange = ({ entryId, change }: LoggedRequest): void => {
+    if (change === undefined) return;
+    const request = [...this.#open].findLast(({ copies, summary, member }) =>
+      copies === null && JSON.stringify(summary) === JSON.stringify(change) &&
+      (change.kind === "promote" || entryId.startsWith(member.slice(-4)))
+    );
+    if (request) request.copies = new EntryCopies(entryId, this.#cluster);
+  };
+
   #newSection({ member, summary }: Sent): LineRef {
     const section = this.#ledger.begin({ kind: "request", member, request: summary });
     const isDropped = ({ request }: LineRef) => !this.#ledger.has(request!.section);
@@ -176,7 +208,7 @@ export class Requests {
     const { summary, line } = request;
     const { appended, commit, loss } = request.copies!;
     if (appended !== null) this.#ledger.noteEntry(line.request!.section, appended);
-    if (commit !== null) this.committed.add(line, request.copies!);
+    if (commit !== null && isWrite(summary)) this.committed.add(line, request.copies!);
     if (commit !== null && summary.kind === "put") {
       if (this.#puts.push({ ...summary, index: commit.entry.index }) > REQUEST_COUNT_MAX) this.#puts.shift();
     }
@@ -205,10 +237,15 @@ export class Requests {
 
   #showWaiting(request: Request): void {
     request.obstacle ??= request.leader && this.#cluster.obstacle(request.member, request.leader);
+    const { member, summary } = request;
+    if (summary.kind === "transfer") {
+      request.targetObstacle ??= this.#cluster.roundTripObstacle(member, summary.member);
+    }
     this.#ledger.update(request.line, { kind: "waiting", progress: this.#progressOf(request) });
   }
 
-  #progressOf({ member, summary, copies, leader, obstacle, config }: Request): Progress {
+  #progressOf(request: Request): Progress {
+    const { member, summary, copies, leader, obstacle, config } = request;
     const cluster = this.#cluster;
     if (copies?.commit) return { kind: "unapplied", ...copies.commit };
     if (copies?.loss) return { kind: "discarded", ...copies.loss };
@@ -216,6 +253,9 @@ export class Requests {
     if (spread) return { kind: "replicating", ...spread };
     if (cluster.plan.learner !== undefined && cluster.plan.learner.kind !== "rule") {
       return { kind: "unknown" };
+    }
+    if (summary.kind === "transfer") {
+      return { kind: "handover", leader: member, target: summary.member, holdUp: handoverHoldUp(request) };
     }
     if (leader === null) return { kind: "noLeader", member, tally: cluster.contactsOf(member, config) };
     if (leader !== member && (copies || obstacle)) return { kind: "forwarded", member, leader, obstacle };
@@ -258,12 +298,15 @@ export class Requests {
     request.isAnswered = true;
     request.hadMajority = progress.kind === "replicating" &&
       progress.tally.count >= (progress.tally.needed ?? 0);
-    if (request.copies?.commit !== null || request.copies.loss) this.#open.delete(request);
+    const { copies, summary } = request;
+    // A change can still be on its way to the leader.
+    const isUndecided = copies ? copies.commit === null && !copies.loss : changesMembers(summary);
+    if (!isUndecided) this.#open.delete(request);
   }
 
   #successOf(request: Request, { applied, config, found }: EventFacts["responded"]): Outcome {
     const { member, summary, copies, confirmation } = request;
-    if (copies) return { kind: "committed", commit: copies.commit, isLate: false };
+    if (isWrite(summary)) return { kind: "committed", commit: copies!.commit, isLate: false };
     if (summary.kind === "transfer") {
       return { kind: "transferred", member: summary.member, wasLeader: summary.member === member };
     }
@@ -277,6 +320,19 @@ export class Requests {
     const put = this.#puts.findLast(({ key, index }) => canCompare && key === summary.key && index > applied);
     return { ...read, basis: { kind: "local", newer: put ? { index: put.index, value: put.value } : null } };
   }
+}
+
+function isOrderToCampaign({ summary }: Request, member: MemberId, event: TraceEvent): boolean {
+  if (summary.kind !== "transfer" || summary.member !== member) return false;
+  if (event.kind === "role") return event.facts?.cause.kind === "transfer";
+  return event.kind === "refused" && event.facts?.kind === "campaign" &&
+    event.facts.cause.kind === "transfer";
+}
+
+function handoverHoldUp({ isTargetTold, targetObstacle, lag }: Request): HandoverHoldUp {
+  if (isTargetTold) return { kind: "told" };
+  if (targetObstacle) return { kind: "unreachable", obstacle: targetObstacle };
+  return lag ? { kind: "behind", ...lag } : { kind: "untold" };
 }
 
 function isAskedFor({ before, after }: MembershipChange, summary: RequestSummary): boolean {

@@ -75,6 +75,8 @@ export type RoleCause =
 /** A request's entry in a log. */
 export interface LoggedRequest extends LogPosition {
   readonly entryId: string;
+  /** For a change of the members. It may wait for the leader's approval, so its request has no ID to go by. */
+  readonly change?: RequestSummary;
 }
 
 export interface RequestFacts {
@@ -83,6 +85,8 @@ export interface RequestFacts {
   readonly entryId: string;
   readonly leader: MemberId | null;
   readonly config: ConfState;
+  /** For a handover to a member that lacks entries: what it has acknowledged, and the end of the leader's log. */
+  readonly lag?: { readonly match: LogIndex; readonly last: LogIndex };
 }
 
 /** Keys and values are shortened. */
@@ -95,6 +99,10 @@ export type RequestSummary =
   | { readonly kind: "read"; readonly key: string | null; readonly isSerializable: boolean }
   | { readonly kind: "add"; readonly isLearner: boolean }
   | { readonly kind: "remove" | "promote" | "transfer"; readonly member: MemberId };
+
+export function changesMembers({ kind }: RequestSummary): boolean {
+  return kind === "add" || kind === "remove" || kind === "promote";
+}
 
 /** Events that are reported only along with facts. They are neither numbered nor hashed. */
 export type FactEvent = ReadConfirmed | LogProbe;

@@ -11,6 +11,8 @@ import type { RaftRefusal } from "../raft/reasons.ts";
 import type { Entry } from "../raft/types.ts";
 import type { TraceEvent } from "../trace.ts";
 import { entryLabel, isClientWrite } from "../view/entry_labels.ts";
+import { changeOf, entryIdOf } from "../membership/membership_entry.ts";
+import { confChangeCodec } from "../wire/conf_change_codec.ts";
 import { idOfLogCommand } from "../wire/request_codec.ts";
 import {
   ENTRY_COUNT_MAX,
@@ -158,8 +160,8 @@ export class RaftFacts {
 
   #requests(first: LogIndex, last: LogIndex): readonly LoggedRequest[] {
     return this.#entries(Math.max(first, last - ENTRY_COUNT_MAX + 1), last).flatMap((entry) => {
-      const entryId = entry.kind === "normal" && entry.data.length > 0 ? idOfLogCommand(entry.data) : null;
-      return entryId === null ? [] : [{ entryId, index: entry.index, term: entry.term }];
+      const request = requestIn(entry);
+      return request === null ? [] : [{ ...request, index: entry.index, term: entry.term }];
     });
   }
 
@@ -167,6 +169,18 @@ export class RaftFacts {
     const from = Math.max(first, this.#raft.firstIndex), to = Math.min(last, this.#raft.lastIndex);
     return from > to ? [] : this.#raft.entries(from, to);
   }
+}
+
+function requestIn({ kind, data }: Entry): Pick<LoggedRequest, "entryId" | "change"> | null {
+  if (kind !== "confChangeV1") {
+    const entryId = kind === "normal" && data.length > 0 ? idOfLogCommand(data) : null;
+    return entryId === null ? null : { entryId };
+  }
+  const confChange = confChangeCodec.decode(kind, data);
+  const [entryId, change] = [entryIdOf(confChange), changeOf(confChange)];
+  if (change === null || change.kind === "update") return null;
+  if (change.kind === "add") return { entryId, change: { kind: "add", isLearner: change.member.isLearner } };
+  return { entryId, change: { kind: change.kind, member: change.id } };
 }
 
 function writeIn(entry: Entry): string | null {

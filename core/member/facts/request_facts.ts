@@ -15,7 +15,11 @@ export function requestFacts(
   { request, entryId }: { readonly request: ClientRequest; readonly entryId: string },
 ): RequestFacts | undefined {
   const summary = summaryOf(request);
-  return summary && { summary, entryId, leader: raft.leader, config: raft.config };
+  if (summary === undefined) return undefined;
+  const facts = { summary, entryId, leader: raft.leader, config: raft.config };
+  if (summary.kind !== "transfer") return facts;
+  const { match = Infinity } = raft.status().progress.get(summary.member) ?? {};
+  return match < raft.lastIndex ? { ...facts, lag: { match, last: raft.lastIndex } } : facts;
 }
 
 export function responseFacts(

@@ -25,6 +25,8 @@ function watchedRun(plan) {
   const members = () => sim.ids.flatMap((id) => sim.member(id).member ?? []);
   /** When each write was first below a member's commit index. */
   const committedMs = new Map();
+  /** The committed changes of the members, by entry. */
+  const committedChanges = new Map();
   const readUpTo = new WeakMap();
   const readLogs = () => {
     for (const member of members()) {
@@ -33,6 +35,10 @@ function watchedRun(plan) {
         index <= member.commit;
         index++
       ) {
+        const { kind, term } = member.entryAt(index);
+        if (kind !== "normal") {
+          committedChanges.set(`${index} ${term}`, entryLabel(member.entryAt(index), [])[0]);
+        }
         const [key] = entryLabel(member.entryAt(index), []).split("=");
         if (!committedMs.has(key)) committedMs.set(key, run.nowMs);
       }
@@ -45,11 +51,12 @@ function watchedRun(plan) {
       readLogs();
     }
   };
-  const writes = () => {
+  const requests = (...kinds) => {
     const builder = new AccountBuilder(run.plan);
     for (const one of events) builder.take(eventOf(one, (id) => nameIn(run, id)));
-    return builder.account.sections.filter(({ heading }) => heading.request?.kind === "put");
+    return builder.account.sections.filter(({ heading }) => kinds.includes(heading.request?.kind));
   };
+  const writes = () => requests("put");
   pass(900);
   return {
     run,
@@ -57,6 +64,8 @@ function watchedRun(plan) {
     committedMs,
     pass,
     writes,
+    requests,
+    committedChanges,
     leader: sim.leader(),
     followers: sim.ids.filter((id) => id !== sim.leader()),
     act: (member, ...kinds) => kinds.forEach((kind) => run.act({ kind, member })),
@@ -209,4 +218,67 @@ Deno.test("a write that a member got in a long append, which does not list it, i
 
   assert.equal(run.sim.view(absent).keyCount, 180);
   assert.equal(history(), "open committed");
+});
+
+Deno.test("a change of the members is called committed exactly if a member's log says so", () => {
+  const seen = new Set<string>();
+  for (let seed = 1; seed <= (IS_LONG_FORM ? 1_000 : 40); seed++) {
+    const prng = new Prng(seed);
+    const { run, leader, followers, act, isolate, pass, requests, committedChanges } = watchedRun({
+      size: 5,
+      seed,
+    });
+    pass(600);
+    const countBefore = committedChanges.size;
+    const member = prng.pick([leader, followers[0]]);
+    const addition = additionTo(placesIn(run), { learner: seed % 2 === 0, unixSeconds: 1 }).request;
+    const request = seed % 3 === 0 ? addition : { kind: "memberRemove", member: followers[3] };
+
+    run.act({ kind: "request", member, request });
+    pass(prng.below(member === leader ? 25 : 70));
+    const victim = prng.pick([leader, member]);
+    if (prng.chance(500)) act(victim, "crash");
+    else isolate(victim);
+    pass(3_000);
+    run.act({ kind: "heal" });
+    act(victim, "restart");
+    pass(1_500);
+
+    const [section] = requests("add", "remove");
+    const fate = fateAt(section, Infinity).kind;
+    assert.equal(
+      ["committed", "done"].includes(fate),
+      committedChanges.size > countBefore,
+      `seed ${seed}: ${fate}`,
+    );
+    assert.notEqual(fate, "open", `seed ${seed}`);
+    seen.add(`${fate} at ${member === leader ? "the leader" : "a follower"}`);
+  }
+
+  for (const one of ["committed at the leader", "committed at a follower", "lost at the leader"]) {
+    assert(seen.has(one), one);
+  }
+});
+
+Deno.test("a handover that times out names what held it up", () => {
+  const holdUpAfter = (disturb) => {
+    const watched = watchedRun({ size: 3 });
+    const { run, leader, followers: [target], pass, requests } = watched;
+    disturb(watched, target);
+    run.act({ kind: "request", member: leader, request: { kind: "moveLeader", target } });
+    pass(6_000);
+    const { outcome } = requests("transfer")[0].lines.find(({ request }) => request);
+    assert.equal(outcome.how, "timeout");
+    return outcome.progress.holdUp;
+  };
+
+  const slow = holdUpAfter(({ run, leader, put, pass }, member) => {
+    run.act({ kind: "slowDisk", member, delayMs: 2_000 });
+    put(leader, "x");
+    pass(60);
+  });
+  const down = holdUpAfter(({ act }, member) => act(member, "crash"));
+
+  assert.deepEqual(slow, { kind: "behind", match: 8, last: 9 });
+  assert.deepEqual(down, { kind: "unreachable", obstacle: "down" });
 });

@@ -94,13 +94,19 @@ const OBSERVED: Readonly<Record<string, (...words: readonly (string | undefined)
   needsLogin: (name) => `${name} requires a login.`,
   wrote: (name, what) => `You wrote ${what} through ${name}.`,
   writeFailed: (name, what, why) =>
-    `${name} did not confirm your write ${what} (${why}). It may still take effect.`,
+    `${name} did not confirm your write ${what} (${why}). The client cannot tell whether it took effect.`,
   read: (name, key, value) =>
     `You read ${key} from ${name}: ${value === undefined ? "there is no such key" : `it is ${value}`}.`,
   readFailed: (name, key, why) => `You could not read ${key} from ${name} (${why}).`,
   deleted: (name, key) => `You deleted ${key} through ${name}.`,
   deleteFailed: (name, key, why) =>
-    `${name} did not confirm your deletion of ${key} (${why}). It may still take effect.`,
+    `${name} did not confirm your deletion of ${key} (${why}). The client cannot tell whether it took effect.`,
+  writeLost: (_name, verb, what, index) =>
+    `${yourWrite(verb, what)} was lost: ${
+      index ? `it was entry ${index}, and ` : ""
+    }a later leader committed a log without it.`,
+  writeCommitted: (_name, verb, what, index) =>
+    `${yourWrite(verb, what)} was committed after all, as entry ${index}.`,
   handedOver: (name, successor) => `${name} handed over the leadership to ${successor}.`,
   silent: (name) => `${name} stopped responding.`,
   back: (name) => `${name} responded again.`,
@@ -111,6 +117,9 @@ const OBSERVED: Readonly<Record<string, (...words: readonly (string | undefined)
   noLeader: () => "No member reported a leader.",
   join: (name) => `${name} started on an empty disk.`,
 };
+
+const yourWrite = (verb?: string, what?: string) =>
+  `Your ${verb === "put" ? "write" : "deletion of"} ${what}`;
 
 function heading(heading: Heading, n: Names, isScripted = false): string | null {
   const by = (you: string, script: string) => isScripted ? script : you;
@@ -374,6 +383,12 @@ function holdUp(progress: Progress, n: Names): string {
         : `: forwarded to ${n.one(leader)}`,
     unconfirmed: () => ": leader not confirmed",
     undecided: () => "",
+    handover: ({ target, holdUp }) =>
+      holdUp.kind === "behind"
+        ? `: ${n.one(target)} was behind`
+        : holdUp.kind === "unreachable"
+        ? `: ${n.one(target)} unreachable`
+        : "",
     replicating: ({ tally }) => `, with a copy on ${share(tally, "disk")}`,
     unapplied: () => ": committed, but no response",
     discarded: () => ": entry discarded",

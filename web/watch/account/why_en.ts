@@ -133,7 +133,7 @@ export function why(outcome: Outcome, n: Names): string {
     committed: ({ commit, isLate }) =>
       commit === null ? "This recording does not reveal which disks held the entry." : commitment(commit, n) +
         (isLate
-          ? " Its client had already got an error, which does not mean that a write failed."
+          ? " Its client had already got an error, which does not mean that a request failed."
           : " Then the client was told that it had succeeded."),
     read: ({ member, applied, basis }) =>
       byKind({
@@ -177,7 +177,7 @@ function commitment({ leader, entry, laterTerm, decider, tally }: Commit, n: Nam
 function loss({ entry, leader, decider }: Omit<Loss, "member" | "how">, n: Names): string {
   return `It was appended as ${position(entry)}, but ${n.one(leader)} committed a log without it, up to ${
     position(decider)
-  }. Every later leader has that log, so the write can never be committed.`;
+  }. Every later leader has that log, so the entry can never be committed.`;
 }
 
 function election({ member, cause, isPreVote, preVoters, last, tally, result }: Election, n: Names): string {
@@ -247,6 +247,18 @@ function progress(progress: Progress, n: Names): string {
       }) that it is still the leader.`,
     undecided: ({ leader, tally }) =>
       `The request was with ${n.one(leader)}, which needs a quorum (${quorum(tally)}) to carry it out.`,
+    handover: ({ leader, target, holdUp }) =>
+      `A leader hands over in two steps: it waits until its successor has the whole log, and then tells it to campaign. ${
+        byKind({
+          unreachable: ({ obstacle }) => `${n.one(target)} ${OBSTACLES[obstacle]}.`,
+          behind: ({ match, last }) =>
+            `${n.one(target)} was behind: at the request, it had acknowledged entry ${match}, and ${
+              n.one(leader)
+            }’s log ended at ${last}.`,
+          untold: () => `${n.one(target)} had the whole log, but that message had not reached it.`,
+          told: () => `${n.one(target)} was told, but had not won an election.`,
+        }, holdUp)
+      } After one election timeout, the leader abandons the handover.`,
     replicating: ({ leader, entry, laterTerm, tally, overtaken }) =>
       overtaken ? loss({ entry, ...overtaken }, n) : `${n.one(leader)} appended it as ${position(entry)}. ` +
         (laterTerm === null
@@ -256,7 +268,7 @@ function progress(progress: Progress, n: Names): string {
     unapplied: (commit) =>
       `${
         commitment(commit, n)
-      } So the write counts, but a member responds only after it has applied the entry itself.`,
+      } So the request counts, but a member responds only after it has applied the entry itself.`,
     discarded: (one) => `${loss(one, n)} The client is not told of that.`,
     passedOn: ({ member }) =>
       `${n.one(member)} passed the request on once it knew a leader. No leader had put it in its log.`,

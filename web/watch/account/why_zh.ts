@@ -124,7 +124,7 @@ export function why(outcome: Outcome, n: Names): string {
         : (one.how !== "disconnected" ? "" : "该成员还没响应就停止了运行。") + progress(one.progress, n),
     committed: ({ commit, isLate }) =>
       commit === null ? "这份记录没有给出哪些磁盘保存了该条目。" : commitment(commit, n) +
-        (isLate ? "那时客户端已经收到了错误，但报错不代表写入失败。" : "随后客户端收到了成功的响应。"),
+        (isLate ? "那时客户端已经收到了错误，但报错不代表请求失败。" : "随后客户端收到了成功的响应。"),
     read: ({ member, applied, basis }) =>
       byKind({
         confirmed: ({ leader, tally }) =>
@@ -218,6 +218,18 @@ function progress(progress: Progress, n: Names): string {
     unconfirmed: ({ leader, tally }) =>
       `线性一致读之前，${n.one(leader)} 必须向${quorum(tally)}确认自己仍是领导者。`,
     undecided: ({ leader, tally }) => `请求交给了 ${n.one(leader)}，它需要${quorum(tally)}才能执行。`,
+    handover: ({ leader, target, holdUp }) =>
+      `移交分两步：领导者先等继任者拥有完整的日志，再让它发起选举。${
+        byKind({
+          unreachable: ({ obstacle }) => `当时 ${n.one(target)} ${OBSTACLES[obstacle]}。`,
+          behind: ({ match, last }) =>
+            `${n.one(target)} 落后了：收到请求时，它只确认到第 ${match} 条，而 ${
+              n.one(leader)
+            } 的日志止于第 ${last} 条。`,
+          untold: () => `${n.one(target)} 的日志是完整的，但这条消息还没有送到。`,
+          told: () => `${n.one(target)} 收到了通知，但还没有赢得选举。`,
+        }, holdUp)
+      }过了一个选举超时，领导者就放弃移交。`,
     replicating: ({ leader, entry, laterTerm, tally, overtaken }) =>
       overtaken ? loss({ entry, ...overtaken }, n) : `${n.one(leader)} 把它追加为${position(entry)}。` +
         (laterTerm === null
@@ -225,7 +237,7 @@ function progress(progress: Progress, n: Names): string {
           : `此后任期 ${laterTerm} 选出了领导者。${OLDER_COPIES}新领导者只能让它随自己任期的条目一起提交。`) +
         "在此之前它仍可能被丢弃。",
     unapplied: (commit) =>
-      `${commitment(commit, n)}写入是有效的，但收到请求的成员要等自己应用该条目后才响应。`,
+      `${commitment(commit, n)}请求是有效的，但收到请求的成员要等自己应用该条目后才响应。`,
     discarded: (one) => `${loss(one, n)}客户端不会得知这一点。`,
     passedOn: ({ member }) => `${n.one(member)} 得知领导者后转发了请求，但没有任何领导者把它写入日志。`,
     unreceived: ({ member }) => `${n.one(member)} 还没有读到这个请求。`,

@@ -93,12 +93,18 @@ const OBSERVED: Readonly<Record<string, (...words: readonly (string | undefined)
   found: (name, term) => `页面发现 ${name} 是任期 ${term} 的领导者。`,
   needsLogin: (name) => `${name} 要求登录。`,
   wrote: (name, what) => `你通过 ${name} 写入了 ${what}。`,
-  writeFailed: (name, what, why) => `${name} 没有确认你的写入 ${what}（${why}），但它仍可能生效。`,
+  writeFailed: (name, what, why) => `${name} 没有确认你的写入 ${what}（${why}）。客户端无法知道它是否生效。`,
   read: (name, key, value) =>
     `你从 ${name} 读取 ${key}：${value === undefined ? "没有这个键" : `值是 ${value}`}。`,
   readFailed: (name, key, why) => `你没能从 ${name} 读到 ${key}（${why}）。`,
   deleted: (name, key) => `你通过 ${name} 删除了 ${key}。`,
-  deleteFailed: (name, key, why) => `${name} 没有确认你对 ${key} 的删除（${why}），但它仍可能生效。`,
+  deleteFailed: (name, key, why) =>
+    `${name} 没有确认你对 ${key} 的删除（${why}）。客户端无法知道它是否生效。`,
+  writeLost: (_name, verb, what, index) =>
+    `${yourWrite(verb, what)}丢失了：后来的领导者提交的日志里没有它${
+      index ? `（原为第 ${index} 条）` : ""
+    }。`,
+  writeCommitted: (_name, verb, what, index) => `${yourWrite(verb, what)}最终还是提交了，是第 ${index} 条。`,
   handedOver: (name, successor) => `${name} 把领导权移交给了 ${successor}。`,
   silent: (name) => `${name} 不再响应。`,
   back: (name) => `${name} 恢复了响应。`,
@@ -109,6 +115,8 @@ const OBSERVED: Readonly<Record<string, (...words: readonly (string | undefined)
   noLeader: () => "各成员都报告没有领导者。",
   join: (name) => `${name} 以空磁盘启动了。`,
 };
+
+const yourWrite = (verb?: string, what?: string) => `你对 ${what} 的${verb === "put" ? "写入" : "删除"}`;
 
 function heading(heading: Heading, n: Names, isScripted = false): string | null {
   const by = (you: string, script: string) => isScripted ? script : you;
@@ -344,6 +352,12 @@ function holdUp(progress: Progress, n: Names): string {
       }`,
     unconfirmed: () => "：领导者身份未获确认",
     undecided: () => "",
+    handover: ({ target, holdUp }) =>
+      holdUp.kind === "behind"
+        ? `：${n.one(target)} 的日志落后`
+        : holdUp.kind === "unreachable"
+        ? `：联系不上 ${n.one(target)}`
+        : "",
     replicating: ({ tally }) => `：${disks(tally)}`,
     unapplied: () => "：已提交，但没有响应",
     discarded: () => "：条目已被丢弃",

@@ -79,6 +79,7 @@ const OF_PROGRESS: Readonly<Record<Progress["kind"], readonly RuleName[]>> = {
   forwarded: ["forward"],
   unconfirmed: ["read"],
   undecided: ["majority"],
+  handover: ["transfer"],
   replicating: ["commit"],
   unapplied: ["commit"],
   discarded: ["conflict"],
