@@ -63,6 +63,77 @@ pageTest("a paused live view keeps its moment in another language", "blank", asy
   await page.locator("header").getByText("3 个有响应").waitFor();
 });
 
+const cell = (index, term, label, safety = "applied") => ({ index, term, kind: "normal", label, safety });
+
+/** Gives these members a log that ends in `log`, and sends it on their traces. */
+function report(members: MockMembers, numbers: readonly number[], log, more = {}): void {
+  const lastIndex = log.at(-1).index, commit = log.findLast(({ safety }) => safety === "applied").index;
+  for (const number of numbers) {
+    const indexes = { firstIndex: 1, lastIndex, durableIndex: lastIndex, commit, applied: commit };
+    members.traced.set(number, { ...indexes, snapshotIndex: undefined, log, ...more });
+    members.beat(number);
+  }
+}
+
+pageTest("a real log has a snapshot only where its member reports one", "blank", async ({ page, url }) => {
+  const members = await attach(page, url);
+  const log = [cell(40, 2, "name=alice"), cell(41, 2, "leaseGrant")];
+
+  report(members, [1], log);
+  report(members, [2], log, { snapshotIndex: 0, setupIndex: 18 });
+  report(members, [3], log, { snapshotIndex: 30 });
+  await page.getByRole("button", { name: "Follow entry 40" }).click();
+
+  const drawn = async (name) =>
+    (await page.locator(`[data-log-row=${name}] .log-cell text`).allInnerTexts()).join(" ");
+  assert.equal(await drawn("n1"), "setup ? (12) ? (9) 2 name=alice 2 lease");
+  assert.equal(await drawn("n3"), "snapshot (30) ? (9) 2 name=alice 2 lease");
+  await page.getByRole("region", { name: "Entry 40" }).getByText("name=alice").waitFor();
+});
+
+for (
+  const [fate, successor, sentence] of [
+    ["lost", cell(10, 3, "no-op"), /Your write k=v was lost/],
+    ["committed", cell(10, 2, "k=v"), /Your write k=v was committed after all, as entry 10/],
+  ]
+) {
+  pageTest(
+    `an unconfirmed write is called ${fate} once the logs show that`,
+    "blank",
+    async ({ page, url }) => {
+      const members = await attach(page, url);
+      const before = cell(9, 2, "k=v");
+      report(members, [1, 2, 3], [before]);
+      members.onPut = async () => {
+        report(members, [1], [before, cell(10, 2, "put", "disk")]);
+        return Response.json({ message: "etcdserver: request timed out", code: 14 }, { status: 503 });
+      };
+      await page.getByRole("tab", { name: "Keys and members" }).click();
+      const pane = page.locator("#attach-pane");
+      await pane.getByLabel("Key", { exact: true }).fill("k");
+      await pane.getByLabel("Value", { exact: true }).fill("v");
+      await pane.getByRole("button", { name: /^put/i }).click();
+      await page.getByRole("tab", { name: "What happened" }).click();
+      await accountOf(page).getByText(/did not confirm your write k=v/).waitFor();
+      await members.polled();
+      assert.equal(await accountOf(page).getByText(/Your write/).count(), 0);
+
+      report(members, [2, 3], [before, successor]);
+
+      await accountOf(page).getByText(sentence).waitFor();
+    },
+  );
+}
+
+pageTest("without a leader, no member is out of touch with the leader", "blank", async ({ page, url }) => {
+  const members = await attach(page, url);
+
+  members.stopped.add(1).add(2);
+  members.leader = 0;
+
+  await page.getByText("1 responding: too few").waitFor();
+});
+
 pageTest("the requests of the Keys panel are chapters", "blank", async ({ page, url }) => {
   await attach(page, url);
   for (

@@ -23,6 +23,10 @@ export class MockMembers {
   readonly clusterIds = new Map<number, number>();
   /** Every request so far, as "PORT PATH". */
   readonly requests: string[] = [];
+  /** More fields for the trace of each member, such as its log. */
+  readonly traced = new Map<number, object>();
+  /** Answers puts in place of an immediate success. */
+  onPut: (() => Promise<Response>) | null = null;
   #pollCount = 0;
   readonly #page: DomPage;
   readonly #traces = new Map<number, ReadableStreamDefaultController<Uint8Array>>();
@@ -32,6 +36,7 @@ export class MockMembers {
     this.#page.tab.onFetch = (address) => {
       const { port, pathname } = new URL(address);
       this.requests.push(`${port} ${pathname}`);
+      if (pathname === "/v3/kv/put" && this.onPut) return this.onPut();
       return this.stopped.has(+port)
         ? Promise.reject(new TypeError("Failed to fetch"))
         : Promise.resolve(this.#answer(+port, pathname));
@@ -48,7 +53,14 @@ export class MockMembers {
   beat(number: number, events: readonly object[] = [], messages: readonly object[] = []): void {
     const id = String(this.#idAt(number)), view = unknownView({ id, name: `n${id}`, voters: [] });
     const role = number === this.leader ? "leader" : "follower";
-    const glance = { ...view, role, term: this.term, leader: String(this.leader), heard: [] };
+    const glance = {
+      ...view,
+      role,
+      term: this.term,
+      leader: String(this.leader),
+      heard: [],
+      ...this.traced.get(number),
+    };
     this.#traces.get(number)!.enqueue(
       utf8(`${JSON.stringify({ beat: { glance, messages, events } })}\n`),
     );

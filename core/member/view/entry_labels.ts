@@ -3,11 +3,12 @@
 import { fromUtf8 } from "../../base/bytes.ts";
 import type { ConfChange, Entry } from "../raft/types.ts";
 import { confChangeCodec } from "../wire/conf_change_codec.ts";
-import { decodeLogCommand } from "../wire/request_codec.ts";
+import { decodeLogCommand, type LogRequest } from "../wire/request_codec.ts";
 import { isLongTxnEntry } from "../wire/write_codec.ts";
 import type { MemberInfo } from "../io.ts";
 import { contextOfRead } from "../replication/logged_read.ts";
-import type { InternalEntry, LogCell } from "./view.ts";
+import { changeDetails, type EntryDetails, requestDetails } from "./entry_details.ts";
+import type { LogCell } from "./view.ts";
 
 const LABEL_LENGTH_MAX = 24;
 
@@ -22,7 +23,10 @@ export function entryLabel(entry: Entry, members: readonly MemberInfo[]): string
     // etcd 3.4 sends a read of its v2 store through the log for each request of /health. It changes nothing.
     return command.why.includes("v2 QGET") ? "health" : "?";
   }
-  const { request } = command;
+  return requestLabel(command.request);
+}
+
+function requestLabel(request: LogRequest): string {
   switch (request.kind) {
     case "put":
       return clip(`${shown(request.key)}=${request.ignoreValue ? "…" : shown(request.value)}`);
@@ -37,21 +41,27 @@ export function entryLabel(entry: Entry, members: readonly MemberInfo[]): string
   }
 }
 
-export type EntryCaption = Pick<LogCell, "label" | "internal">;
+export type EntryCaption = Pick<LogCell, "label" | "internal" | "details">;
 
 export function entryCaption(entry: Entry, members: readonly MemberInfo[]): EntryCaption {
-  const label = entryLabel(entry, members), internal = internalOf(entry);
-  return internal === null ? { label } : { label, internal };
+  if (entry.kind !== "normal") {
+    return withDetails(confChangeLabel(entry, members), decodedChange(entry, entry.kind).details);
+  }
+  if (entry.data.length === 0) return { label: entryLabel(entry, members), internal: { kind: "noOp" } };
+  const command = isLongTxnEntry(entry.data) ? null : decodeLogCommand(entry.data);
+  const isDecoded = command !== null && command.kind !== "malformed";
+  return isDecoded ? requestCaption(command.request) : { label: entryLabel(entry, members) };
 }
 
-function internalOf({ kind, data }: Entry): InternalEntry | null {
-  if (kind !== "normal" || isLongTxnEntry(data)) return null;
-  if (data.length === 0) return { kind: "noOp" };
-  const command = decodeLogCommand(data);
-  if (command.kind === "malformed") return null;
-  const { request } = command;
-  if (request.kind === "publish") return { kind: "publish", name: clip(request.name) };
-  return request.kind === "clusterVersion" ? { kind: "clusterVersion" } : null;
+export function requestCaption(request: LogRequest): EntryCaption {
+  const label = requestLabel(request);
+  if (request.kind === "publish") return { label, internal: { kind: "publish", name: clip(request.name) } };
+  if (request.kind === "clusterVersion") return { label, internal: { kind: "clusterVersion" } };
+  return withDetails(label, requestDetails(request, label));
+}
+
+function withDetails(label: string, details: EntryDetails | null): EntryCaption {
+  return details === null ? { label } : { label, details };
 }
 
 /** Whether a client changes keys with this entry. */
@@ -63,13 +73,26 @@ export function isClientWrite({ kind, data }: Entry): boolean {
     ["put", "deleteRange", "txn", "compact"].includes(command.request.kind);
 }
 
+interface DecodedChange {
+  readonly change: ConfChange;
+  readonly details: EntryDetails | null;
+}
+
 /** Each view asks for the same entries again, so each is decoded once. */
-const confChanges = new WeakMap<Entry, ConfChange>();
+const decodedChanges = new WeakMap<Entry, DecodedChange>();
+
+function decodedChange(entry: Entry, kind: Exclude<Entry["kind"], "normal">): DecodedChange {
+  const known = decodedChanges.get(entry);
+  if (known) return known;
+  const change = confChangeCodec.decode(kind, entry.data);
+  const decoded = { change, details: changeDetails(change) };
+  decodedChanges.set(entry, decoded);
+  return decoded;
+}
 
 function confChangeLabel(entry: Entry, members: readonly MemberInfo[]): string {
   if (entry.kind === "normal") return "";
-  let change = confChanges.get(entry);
-  if (change === undefined) confChanges.set(entry, change = confChangeCodec.decode(entry.kind, entry.data));
+  const { change } = decodedChange(entry, entry.kind);
   // The two entries of joint consensus have the paper's names.
   if (change.changes.length !== 1) return change.changes.length === 0 ? "new" : "old+new";
   const { kind, member } = change.changes[0]!;

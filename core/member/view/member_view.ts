@@ -105,9 +105,10 @@ function newestCells({ raft, machine }: ViewParts, durable: LogIndex, commit: Lo
   const from = Math.max(firstIndex, lastIndex - LOG_CELLS_MAX + 1);
   const members = machine.members.list();
   return raft.entries(from, lastIndex).map((entry) => {
-    const { index, term, kind } = entry, { label, internal } = captionOf(entry, members);
+    const { index, term, kind } = entry, { label, internal, details } = captionOf(entry, members);
     const safety = safetyOf(index, { applied: machine.applied, commit, durable });
-    return internal ? { index, term, kind, label, safety, internal } : { index, term, kind, label, safety };
+    if (internal) return { index, term, kind, label, safety, internal };
+    return details ? { index, term, kind, label, safety, details } : { index, term, kind, label, safety };
   });
 }
 
@@ -117,7 +118,7 @@ function newestCells({ raft, machine }: ViewParts, durable: LogIndex, commit: Lo
  */
 const captions = new WeakMap<Entry, EntryCaption>();
 
-function captionOf(entry: Entry, members: readonly MemberInfo[]): EntryCaption {
+export function captionOf(entry: Entry, members: readonly MemberInfo[]): EntryCaption {
   if (entry.kind !== "normal") return entryCaption(entry, members);
   let caption = captions.get(entry);
   if (caption === undefined) captions.set(entry, caption = entryCaption(entry, members));

@@ -21,6 +21,9 @@ export interface ViewSummary extends
   readonly heard: readonly { readonly peer: string; readonly ticksAgo: PeerProgress["heardTicksAgo"] }[];
   /** Oldest first, at most `GLANCE_CELLS_MAX`. */
   readonly log: readonly LogCell[];
+  /** Members of 0.8.0 and before report neither of these. */
+  readonly snapshotIndex?: LogIndex;
+  readonly setupIndex?: LogIndex | undefined;
 }
 
 export interface MessageCount {
@@ -51,7 +54,7 @@ export interface TraceLine {
   readonly untold: number;
 }
 
-export const GLANCE_CELLS_MAX = 16;
+export const GLANCE_CELLS_MAX = 64;
 const EVENT_COUNT_MAX = 64;
 
 /** Collects the messages and events of one member between two lines. */
@@ -147,6 +150,8 @@ export function summaryOf(view: MemberView): ViewSummary {
     firstIndex,
     lastIndex,
     durableIndex,
+    snapshotIndex: view.snapshotIndex,
+    setupIndex: view.setupIndex,
     timer,
     votes: view.votes.map(({ voter, granted }) => ({ voter: shortId(voter), granted })),
     heard: view.progress.map(({ peer, heardTicksAgo }) => ({ peer: shortId(peer), ticksAgo: heardTicksAgo })),

@@ -3,6 +3,7 @@
 import type { ClusterId, LogIndex, MemberId, Revision, Term } from "../../base/ids.ts";
 import type { ConfState, EntryKind, Role } from "../raft/types.ts";
 import type { MemberInfo } from "../io.ts";
+import type { EntryDetails } from "./entry_details.ts";
 
 /** The role as it is shown: a learner is a follower without a vote. */
 export type ShownRole = Role | "learner";
@@ -19,6 +20,8 @@ export interface LogCell {
   readonly safety: EntrySafety;
   /** Only for an entry that a member writes by itself. A client's key can have any label. */
   readonly internal?: InternalEntry;
+  /** Only where the label does not say all. */
+  readonly details?: EntryDetails;
 }
 
 export type InternalEntry =
@@ -51,6 +54,8 @@ export interface MemberView {
   /** Highest index on this member's disk. */
   readonly durableIndex: LogIndex;
   readonly snapshotIndex: LogIndex;
+  /** The last entry that only sets up the cluster. Only a real member's trace has it. */
+  readonly setupIndex?: LogIndex;
   readonly timer: {
     /** Ticks since the timer was last reset. */
     readonly elapsedTicks: number;

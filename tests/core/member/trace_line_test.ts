@@ -48,8 +48,8 @@ Deno.test("a trace line counts messages by link and kind, lists rare events, and
   assert.deepEqual(line.events[0], { kind: "vote", for: "c3", term: 3, pre: false, granted: false });
   assert.equal(line.events.length, 64);
   assert.equal(line.untold, 6);
-  assert.equal(line.glance.log.length, 16);
-  assert.equal(line.glance.log.at(-1)?.index, 40);
+  assert.equal(line.glance.log.length, 64);
+  assert.equal(line.glance.log.at(-1)?.index, 100);
   assert.deepEqual(line.glance.votes, [{ voter: "b2", granted: true }]);
   assert.deepEqual(collector.takeLine(WATCHED_VIEW).messages, [], "message counts are reset for each line");
 });

@@ -15,7 +15,7 @@ export const WATCHED_VIEW = {
   votes: [{ voter: PEER, granted: true }],
   progress: [{ peer: PEER, heardTicksAgo: 3 }],
   log: Array.from(
-    { length: 40 },
+    { length: 100 },
     (_, i) => ({ index: i + 1, term: 2, kind: "normal", label: "x", safety: "applied" }),
   ),
   timer: {},

@@ -5,12 +5,18 @@ import { Prng } from "#core/base/prng.ts";
 import { compareLogs } from "#core/cluster/frame/log_comparison.ts";
 import { connectivity } from "#core/cluster/frame/reading.ts";
 import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
-import { chooseColumns, COLUMN_COUNT_MIN } from "#web/watch/log/log_columns.ts";
+import { wordWidth } from "#web/kit/geometry/text_fit.ts";
+import { logEn } from "#web/watch/log/en.ts";
+import { logZh } from "#web/watch/log/zh.ts";
+import { chooseColumns, COLUMN_COUNT_MIN, neededColumnCount } from "#web/watch/log/log_columns.ts";
+import { LogCommands } from "#web/watch/log/log_commands.ts";
 import { linesOf } from "#web/watch/log/log_lines.ts";
-import { rowsOf } from "#web/watch/log/log_rows.ts";
+import { rowsOf, withOneSnapshot } from "#web/watch/log/log_rows.ts";
 import { diskCountAt } from "#web/watch/log/log_slots.ts";
+import { placeColumns } from "#web/watch/log/log_widths.ts";
 import { SimPicture } from "#workers/browser/simulated/sim_picture.ts";
 
+const PLAIN_WIDTH = 40;
 const CLOCK = { virtualOriginMs: 0, realOriginMs: 0, scale: 1, paused: false, pausedBecause: null };
 
 function cluster(size, seed = 1, limits = {}) {
@@ -22,7 +28,7 @@ function cluster(size, seed = 1, limits = {}) {
 }
 
 /** @param reportedCount how many entries each member reports. Real members report fewer than those in a tab. */
-function draw({ run }, { count, reportedCount = 256, named = [] }) {
+function draw({ run }, { count, reportedCount = 256, named = [], words = logEn }) {
   const whole = new SimPicture().of(run, { events: [], clock: CLOCK });
   const members = whole.members.map((one) => ({
     ...one,
@@ -30,12 +36,16 @@ function draw({ run }, { count, reportedCount = 256, named = [] }) {
   }));
   const frame = { ...whole, members };
   const comparison = compareLogs(frame);
-  const columns = chooseColumns({ frame, comparison, count, named });
+  const commands = new LogCommands(comparison.logs, frame, words.matrix.cells);
+  const choice = { frame, comparison, count, named };
+  const widthsAt = (index) => commands.widthsAt(index, PLAIN_WIDTH);
+  const columns = placeColumns({ ...choice, plainWidth: PLAIN_WIDTH, widthsAt });
   const sides = connectivity(frame).groups.map(({ indexes }) => indexes.map((at) => members[at].id));
   return {
     frame,
+    choice,
     columns,
-    rows: rowsOf({ frame, comparison, columns, cellWidth: 37 }),
+    rows: rowsOf({ frame, comparison, columns, commands }),
     lines: linesOf(sides, comparison),
   };
 }
@@ -90,6 +100,13 @@ function checkRows({ rows }, logs, seen) {
       assert.equal(slot.isPartial ?? false, terms.length < last, "only a complete fold looks so");
       seen.add(slot.isPartial ? "partial" : slot.kind);
     }
+    const bars = withOneSnapshot(slots).filter(({ kind }) => kind === "snapshot");
+    const parts = slots.filter(({ kind }) => kind === "snapshot");
+    assert.deepEqual(
+      bars.map(({ count }) => count),
+      parts.slice(-1).map(({ column, count }) => column.first - 1 + count),
+    );
+    if (parts.length > 1) seen.add("bar");
   }
 }
 
@@ -162,7 +179,7 @@ Deno.test("the columns and cells tell each log's length, the commit index and th
       checkConflict(picture, logs, seen);
     }
   }
-  for (const kind of ["from", "atOrBefore", "possible", "fold", "partial", "snapshot", "setup"]) {
+  for (const kind of ["from", "atOrBefore", "possible", "fold", "partial", "snapshot", "setup", "bar"]) {
     assert(seen.has(kind), kind);
   }
 });
@@ -235,4 +252,66 @@ Deno.test("after a forced restart, each side has a bracket of its own", () => {
     builder.view(3).commit,
   ]);
   assert.equal(lines.find(({ conflict }) => conflict).conflict.index, 9);
+});
+
+const texts = ({ rows }) => rows[0].slots.flatMap((slot) => slot.text ?? []);
+
+Deno.test("a column takes the room of empty ones, and older columns narrow first", () => {
+  const builder = cluster(3);
+  for (const put of ["name=alice", "x=1", "/registry/pods/default/web-1=ok", "名字=小明", "hello=world"]) {
+    builder.put(1, ...put.split("="));
+  }
+  builder.waitForConvergence();
+
+  assert.deepEqual(texts(draw(builder, { count: 14 })), [
+    "name=alice",
+    "x=1",
+    "…/web-1=ok",
+    "名字=小明",
+    "hello=world",
+  ]);
+  assert.deepEqual(texts(draw(builder, { count: 9 })), [
+    "name=…",
+    "x=1",
+    "…/web-1",
+    "名字=小明",
+    "hello=world",
+  ]);
+  assert.deepEqual(texts(draw(builder, { count: 6 })), ["名字=小明", "hello=world"]);
+});
+
+const KEYS = [
+  "x",
+  "name",
+  "名字",
+  "/registry/pods/default/web-1",
+  "/registry/pods/default/web-2",
+  "feature_flag_dark",
+];
+const VALUES = ["1", "alice", "小明", "v".repeat(100_000), ""];
+
+Deno.test("with real commands, the columns fill their room, each text fits, and what matters stays in view", () => {
+  for (let seed = 1; seed <= 6; seed++) {
+    const prng = new Prng(seed);
+    const builder = cluster(3, seed);
+    for (let step = 0; step < 30; step++) {
+      if (step === 15) builder.crash(3);
+      builder.put(1, prng.pick(KEYS), prng.pick(VALUES));
+      builder.wait(prng.between(3, 80));
+      const count = prng.between(COLUMN_COUNT_MIN, 16);
+      const named = [prng.between(9, builder.view(1).lastIndex)];
+
+      const { choice, columns, rows } = draw(builder, { count, named, words: prng.pick([logEn, logZh]) });
+
+      const { x, width } = columns.at(-1);
+      assert(Math.abs(x + width - count * PLAIN_WIDTH) < 0.01, "the columns fill the room");
+      assert(columns.every((column) => column.width >= PLAIN_WIDTH - 0.01));
+      for (const { text = "", column } of rows.flatMap(({ slots }) => slots)) {
+        assert(wordWidth(text, 12) <= column.width - 6, `${text} fits`);
+      }
+      const needed = chooseColumns({ ...choice, count: neededColumnCount(choice) });
+      const ends = columns.map(({ last }) => last);
+      assert.deepEqual(needed.filter(({ last }) => !ends.includes(last)), []);
+    }
+  }
 });

@@ -7,10 +7,13 @@ import { putRequest } from "#core/member/kv/requests.ts";
 import { entryCaption } from "#core/member/view/entry_labels.ts";
 import { encodeLogCommand, type LogRequest } from "#core/member/wire/request_codec.ts";
 import type { LogCell } from "#core/member/view/view.ts";
-import { lastBootstrapIndex } from "#core/cluster/frame/reported_log.ts";
+import { lastBootstrapIndex } from "#core/member/view/setup.ts";
 import { logEn } from "#web/watch/log/en.ts";
 import { logZh } from "#web/watch/log/zh.ts";
-import { describeEntry, shortCommand } from "#web/watch/log/entry_words.ts";
+import { commandOf } from "#web/watch/log/entry_command.ts";
+import { describeCommand, shortCommand } from "#web/watch/log/entry_words.ts";
+
+const describeEntry = (caption, text) => describeCommand(commandOf(caption, { members: [] }), text);
 
 const ID = "0000000000000001";
 

@@ -39,12 +39,16 @@ export function fitLines(text: string, unitsMax: number): readonly string[] {
 
 /** Upper limit for the width of a word along an axis, in pixels. */
 export function axisWordWidth(word: string): number {
-  return [...word].reduce((units, char) => units + unitsOf(char), 0) * 6.2;
+  return unitCount(word) * 6.2;
 }
 
 /** Approximate width of a word at this font size, in pixels. */
 export function wordWidth(word: string, fontSize: number): number {
-  return [...word].reduce((units, char) => units + unitsOf(char), 0) * fontSize * 0.52;
+  return unitCount(word) * fontSize * 0.52;
+}
+
+export function unitCount(text: string): number {
+  return [...text].reduce((units, char) => units + unitsOf(char), 0);
 }
 
 /** Wide characters count twice. */

@@ -4,12 +4,12 @@
 import { getPage } from "#web/app/page.svelte.ts";
 import { axisWordWidth } from "#web/kit/geometry/text_fit.ts";
 import { getSession } from "../session.svelte.ts";
-import type { Column } from "./log_columns.ts";
-import type { LogLayout } from "./log_layout.ts";
+import { COLUMN_GAP, type LogLayout } from "./log_layout.ts";
 import { diskCountAt } from "./log_slots.ts";
+import type { PlacedColumn } from "./log_widths.ts";
 
 interface Props {
-  readonly column: Column;
+  readonly column: PlacedColumn;
   readonly layout: LogLayout;
   readonly showsCount: boolean;
   /** Null if there is nothing to follow or to open. */
@@ -21,11 +21,11 @@ const page = getPage();
 const session = getSession();
 const text = $derived(page.text.matrix);
 const { first, last, kind } = $derived(column);
-const { width } = $derived(layout.cell);
+const width = $derived(column.width - COLUMN_GAP);
 const isEntry = $derived(kind === "entry");
 const heading = $derived.by(() => {
   const range = first === last ? `${first}` : `${first}–${last}`;
-  return first === last || axisWordWidth(range) <= layout.columnWidth ? range : `…${last}`;
+  return first === last || axisWordWidth(range) <= width ? range : `…${last}`;
 });
 const disks = $derived.by(() => {
   if (!showsCount || !isEntry) return null;

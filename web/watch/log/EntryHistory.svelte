@@ -1,21 +1,16 @@
 <script lang="ts">
-// Shows when each member appended, persisted, committed and applied one entry. The entry's copies and
-// messages are highlighted elsewhere on the page.
-import { type FollowedEntry, journeysOf, type Station, STATIONS } from "./followed_entry.ts";
+// Shows when each member appended, persisted, committed and applied one entry.
+import { copyAt, type FollowedEntry, journeysOf, type Station, STATIONS } from "./followed_entry.ts";
 import { isVoter } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
-import { getSelection } from "../selection.svelte.ts";
 import { panelStrings } from "#web/text/panels.ts";
 import EntryLines from "./EntryLines.svelte";
 import Kbd from "#web/kit/Kbd.svelte";
-import TermChip from "#web/kit/TermChip.svelte";
-import IconButton from "#web/kit/IconButton.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 
 let { entry }: { entry: FollowedEntry } = $props();
 const page = getPage();
 const session = getSession();
-const selection = getSelection();
 const text = $derived(panelStrings(page.language).entry);
 
 const journeys = $derived.by(() => {
@@ -26,14 +21,10 @@ const journeys = $derived.by(() => {
 });
 const rows = $derived(
   session.members.map((member) => {
-    const cell = member.view?.log.find(({ index }) => index === entry.index);
-    const holds = cell !== undefined && cell.term === entry.term;
-    return {
-      member,
-      journey: holds ? (journeys.get(member.id) ?? null) : null,
-      name: member.name,
-      note: holds ? text.before : cell === undefined ? text.missing : text.another,
-    };
+    const copy = copyAt(member, entry);
+    const absence = copy in text.copies ? text.copies[copy as keyof typeof text.copies] : null;
+    const journey = absence === null ? (journeys.get(member.id) ?? null) : null;
+    return { member, journey, name: member.name, note: absence ?? text.before };
   }),
 );
 const times = (station: Station, among = rows) =>
@@ -58,63 +49,41 @@ const summary = $derived.by(() => {
 });
 </script>
 
-<section class="story float" aria-label={text.title(entry.index)} data-followed={entry.index}>
-  <div class="head hstack spread gap-8">
-    <h2 class="hstack gap-8 text-md nowrap can-shrink">
-      {text.title(entry.index)}
-      <TermChip term={entry.term} text={page.text.termWord(entry.term)} />
-    </h2>
-    <IconButton icon="close" label={text.close} size={14} onclick={() => (selection.followed = null)} />
-  </div>
-  <p class="command" class:mono={!entry.purpose}>{entry.label}</p>
-  {#if entry.purpose}<p class="sub">{text.purposes[entry.purpose]}</p>{/if}
-  <EntryLines
-    {rows}
-    term={entry.term}
-    {startMs}
-    quorumMs={safeMs}
-    quorumWord={page.text.stage.gauge.quorum} />
-  <div class="visually-hidden">
-    <table>
-      <thead>
+<EntryLines {rows} term={entry.term} {startMs} quorumMs={safeMs} quorumWord={page.text.stage.gauge.quorum} />
+<div class="visually-hidden">
+  <table>
+    <thead>
+      <tr>
+        <th>{text.unit}</th>{#each STATIONS as station (station)}<th>
+            {text.stations[station]}
+          </th>{/each}
+      </tr>
+    </thead>
+    <tbody>
+      {#each rows as { member, journey, note } (member.id)}
         <tr>
-          <th>{text.unit}</th>{#each STATIONS as station (station)}<th>
-              {text.stations[station]}
-            </th>{/each}
+          <th>{member.name}</th>
+          {#if journey}
+            {#each STATIONS as station (station)}<td>
+                {journey[station] === null ? "·" : after(journey[station])}
+              </td>{/each}
+          {:else}<td colspan="4">{note}</td>{/if}
         </tr>
-      </thead>
-      <tbody>
-        {#each rows as { member, journey, note } (member.id)}
-          <tr>
-            <th>{member.name}</th>
-            {#if journey}
-              {#each STATIONS as station (station)}<td>
-                  {journey[station] === null ? "·" : after(journey[station])}
-                </td>{/each}
-            {:else}<td colspan="4">{note}</td>{/if}
-          </tr>
-        {/each}
-      </tbody>
-    </table>
-  </div>
-  <p class="sub mt-6">
-    {summary}
-  </p>
-  <button
-    type="button"
-    class="btn primary ask gap-8"
-    onclick={() => page.act(session.questions.ask({ kind: "lost", index: entry.index, term: entry.term }))}>
-    {page.text.questions.lost}<Kbd key="Q" />
-  </button>
-</section>
+      {/each}
+    </tbody>
+  </table>
+</div>
+<p class="sub mt-6">
+  {summary}
+</p>
+<button
+  type="button"
+  class="btn primary ask gap-8"
+  onclick={() => page.act(session.questions.ask({ kind: "lost", index: entry.index, term: entry.term }))}>
+  {page.text.questions.lost}<Kbd key="Q" />
+</button>
 
 <style>
-.story {
-  padding: var(--s-6) var(--s-12) var(--s-8);
-}
-.command {
-  overflow-wrap: anywhere;
-}
 .ask {
   margin: var(--s-8) 0 var(--s-4);
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Shows at most one card over the logs: a question's answer, the page's overlay card, or an entry's history.
+// Shows at most one card over the logs: a question's answer, the page's overlay card, or an entry's card.
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";
@@ -26,10 +26,10 @@ const { card } = $derived(session.stage.overlay);
     <card.component {...card.props} />
   </div>
 {:else if selection.followed}
-  <Lazy load={() => import("./EntryHistory.svelte")} onclose={() => (selection.followed = null)}>
-    {#snippet children(EntryHistory)}
+  <Lazy load={() => import("./EntryCard.svelte")} onclose={() => (selection.followed = null)}>
+    {#snippet children(EntryCard)}
       <div class="story" class:compact>
-        <EntryHistory entry={selection.followed!} />
+        <EntryCard entry={selection.followed!} />
       </div>
     {/snippet}
   </Lazy>

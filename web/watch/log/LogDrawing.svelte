@@ -57,8 +57,8 @@ function moveFocus(event: KeyboardEvent): void {
   data-arrows
   bind:this={svg}
   onkeydown={moveFocus}>
-  {#each hasEntries ? columns : [] as column, at (column.first)}
-    <g transform="translate({layout.cellsX + at * layout.columnWidth} 0)">
+  {#each hasEntries ? columns : [] as column (column.first)}
+    <g transform="translate({layout.cellsX + column.x} 0)">
       <ColumnHead
         {column}
         {layout}
@@ -77,7 +77,7 @@ function moveFocus(event: KeyboardEvent): void {
     {#if sites}
       <sites.SiteBrackets
         rows={picture.rows.map(({ id, name }) => ({ name, y: topOf(id) }))}
-        height={layout.cell.height} />
+        height={layout.cellHeight} />
     {/if}
     {#each picture.rows as row (row.id)}
       <g transform="translate(0 {topOf(row.id)})" data-log-row={row.name}>

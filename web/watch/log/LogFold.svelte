@@ -1,11 +1,14 @@
 <script lang="ts">
 // Several entries of one member in one column: a stack with their terms and their count. It has a term's hue
-// only if all are of that term, and is cut off if the log ends inside it. A snapshot is one dark block.
+// only if all are of that term, and is cut off if the log ends inside it. A snapshot is one bar.
 import { getPage } from "#web/app/page.svelte.ts";
 import { type CellSize, TWO_LINES_HEIGHT_MIN } from "./log_layout.ts";
 import type { Fold } from "./log_slots.ts";
 
 let { fold, size, isInline = false }: { fold: Fold; size: CellSize; isInline?: boolean } = $props();
+
+/** From this width on, a snapshot is named in full. */
+const WIDE_MIN = 64;
 
 const page = getPage();
 const text = $derived(page.text.matrix);
@@ -19,7 +22,8 @@ const words = $derived.by(() => {
   if (kind === "setup") return [text.setup];
   const [oldest, newest] = [terms[0] ?? "?", terms.at(-1) ?? "?"];
   const termRange = oldest === newest ? `${oldest}` : `${oldest}–${newest}`;
-  const heading = kind === "snapshot" ? text.snapshot : termRange;
+  const snapshot = width >= WIDE_MIN && !isInline ? text.wideSnapshot : text.snapshot;
+  const heading = kind === "snapshot" ? snapshot : termRange;
   if (count === 1 && !isPartial) return [heading];
   if (isInline) return [`${heading} (${count})`];
   return height >= TWO_LINES_HEIGHT_MIN ? [heading, `(${count})`] : [`(${count})`];

@@ -11,7 +11,7 @@ const text = $derived(page.text.matrix);
 let showsLegend = $state(false);
 
 function signsOf(slot: RowSlot): (string | false | undefined)[] {
-  if (slot.kind === "entry") return [slot.cell.internal?.kind];
+  if (slot.kind === "entry") return [slot.command.kind];
   if (slot.kind !== "fold") return [slot.kind];
   return [slot.count > 1 && "fold", slot.terms.includes(null) && "unreported"];
 }

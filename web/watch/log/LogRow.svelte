@@ -8,8 +8,8 @@ import SmallDisc from "#web/kit/SmallDisc.svelte";
 import { getSession } from "../session.svelte.ts";
 import { writesIn } from "../stage/write_progress.ts";
 import type { Column } from "./log_columns.ts";
-import { type LogLayout, NAME_LENGTH_MAX } from "./log_layout.ts";
-import type { Row } from "./log_rows.ts";
+import { cellSize, type LogLayout, NAME_LENGTH_MAX } from "./log_layout.ts";
+import { type Row, withOneSnapshot } from "./log_rows.ts";
 import LogSlot from "./LogSlot.svelte";
 import RepairMarks from "./RepairMarks.svelte";
 import ReplacedCells from "./ReplacedCells.svelte";
@@ -25,7 +25,7 @@ let { row, layout, xOf, onpress }: Props = $props();
 
 const page = getPage();
 const session = getSession();
-const { namesX, cellsX, columnWidth, cell: size } = $derived(layout);
+const { namesX, cellsX, cellHeight: height } = $derived(layout);
 const comingIndexes = $derived.by(() => {
   const { flights, members } = session.logFrame;
   const arriving = session.tooFast ? [] : flights.filter(({ to, dropped }) => to === row.id && !dropped);
@@ -34,34 +34,34 @@ const comingIndexes = $derived.by(() => {
 </script>
 
 {#if session.selection.name === row.name}
-  <rect class="wash-fill" x={namesX} y="-1" width={cellsX - namesX - 2} height={size.height + 2} rx="5" />
+  <rect class="wash-fill" x={namesX} y="-1" width={cellsX - namesX - 2} height={height + 2} rx="5" />
 {/if}
-<SmallDisc disc={row.disc} x={namesX + 13} y={size.height / 2} radius={9.5} />
-<text class="lane-label" x={namesX + 27} y={size.height / 2 + 4.5}>{fitName(row.name, NAME_LENGTH_MAX)}</text>
+<SmallDisc disc={row.disc} x={namesX + 13} y={height / 2} radius={9.5} />
+<text class="lane-label" x={namesX + 27} y={height / 2 + 4.5}>{fitName(row.name, NAME_LENGTH_MAX)}</text>
 {#if row.slots === null}
   {@const width = layout.width - cellsX}
   <ReportedRow
     log={row.report ?? { words: [page.text.matrix.unreported], beyond: null }}
     x={cellsX}
     {width}
-    height={size.height}
+    {height}
     barWidth={row.report?.beyond ? Math.min(xOf(row.report.applied + 1) - cellsX, width - 10) : 0} />
 {:else}
   <!-- By place: under load or on a seek every index changes, and building all cells anew is slow. By kind too:
        on a resize, Svelte can update a cell's own blocks before the branch that would have removed that cell. -->
-  {#each row.slots as slot, at (`${at} ${slot.kind}`)}
+  {#each withOneSnapshot(row.slots) as slot, at (`${at} ${slot.kind}`)}
     <!-- With the keyboard, the column's header does the same. -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
     <g
       class:clickable={slot.kind !== "empty"}
-      transform="translate({cellsX + at * columnWidth} 0)"
+      transform="translate({cellsX + slot.column.x} 0)"
       onclick={() => onpress(slot.column, slot.kind === "entry" ? slot.cell : undefined)}>
       <LogSlot
         {slot}
-        {size}
+        size={cellSize(slot.column, height)}
         isComing={comingIndexes.includes(slot.column.first) && !row.progress?.isRepair} />
     </g>
   {/each}
-  <ReplacedCells {row} {xOf} {size} />
-  <RepairMarks {row} {xOf} {size} />
+  <ReplacedCells {row} {xOf} {height} />
+  <RepairMarks {row} {xOf} size={cellSize({ width: layout.columnWidth }, height)} />
 {/if}

@@ -37,7 +37,7 @@ const isThreatened = $derived.by(() => {
 {:else}
   <g>
     <title>{describeSlot(slot, page.text.matrix)}</title>
-    {#if slot.kind === "entry"}<LogCell cell={slot.cell} command={slot.command} {size} />
+    {#if slot.kind === "entry"}<LogCell cell={slot.cell} command={slot.text} {size} />
     {:else}<LogFold fold={slot} {size} />{/if}
   </g>
   {#if isThreatened}<path class="threat" d="M-1 {height - 2}L{width + 1} 2" />{/if}

@@ -3,6 +3,7 @@
 import { getPage } from "#web/app/page.svelte.ts";
 import { describeSlot } from "./entry_words.ts";
 import type { LogPicture } from "./log_picture.svelte.ts";
+import { withOneSnapshot } from "./log_rows.ts";
 
 let { label, picture }: { readonly label: string; readonly picture: LogPicture } = $props();
 
@@ -29,9 +30,12 @@ const columns = $derived(picture.columns.filter(({ kind }) => kind !== "free"));
         <tr>
           <th scope="row">{name}</th>
           {#if slots === null}<td colspan={columns.length}>{report?.words[0] ?? text.unreported}</td>{/if}
-          {#each slots?.slice(0, columns.length) ?? [] as slot, at (at)}
+          {#each withOneSnapshot(slots?.slice(0, columns.length) ?? []) as slot, at (at)}
+            {@const span = columns.filter(
+              ({ last }) => slot.column.first <= last && last <= slot.column.last,
+            )}
             {@const isNext = progress?.isRepair && progress.next === slot.column.first}
-            <td>{describeSlot(slot, text)}{isNext ? ` (${text.next(null)})` : ""}</td>
+            <td colspan={span.length}>{describeSlot(slot, text)}{isNext ? ` (${text.next(null)})` : ""}</td>
           {/each}
         </tr>
       {/each}

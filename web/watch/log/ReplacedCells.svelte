@@ -1,13 +1,14 @@
 <script lang="ts">
 // A member's just-overwritten entries: they are struck through in their columns, then fade to show the new ones.
 import { untrack } from "svelte";
+import { fitLabel, wordWidth } from "#web/kit/geometry/text_fit.ts";
 import { replacedIn } from "./replaced_entries.ts";
 import { getSession } from "../session.svelte.ts";
-import type { CellSize } from "./log_layout.ts";
+import { CELL_FONT_SIZE, cellSize } from "./log_layout.ts";
 import type { Row, RowSlot } from "./log_rows.ts";
 import LogCell from "./LogCell.svelte";
 
-let { row, xOf, size }: { row: Row; xOf: (index: number) => number; size: CellSize } = $props();
+let { row, xOf, height }: { row: Row; xOf: (index: number) => number; height: number } = $props();
 
 type DrawnEntry = Extract<RowSlot, { kind: "entry" }>;
 
@@ -17,8 +18,12 @@ const session = getSession();
 let cells: readonly DrawnEntry[] = $state.raw([]);
 let before: { readonly entries: readonly DrawnEntry[]; readonly run: unknown } | null = null;
 /** An entry that has been folded since has no place to be struck through. */
-const hasColumn = ({ cell }: DrawnEntry) =>
-  row.slots?.some(({ column }) => column.first === cell.index && column.last === cell.index);
+const drawn = $derived(
+  cells.flatMap(({ cell, text }) => {
+    const slot = row.slots?.find(({ column }) => column.first === cell.index && column.last === cell.index);
+    return slot ? [{ cell, text, column: slot.column }] : [];
+  }),
+);
 
 // Switching runs or seeking changes the logs without overwriting anything. The logs lag behind such a switch,
 // so the run is read only when they update.
@@ -46,7 +51,9 @@ $effect(() => {
 });
 </script>
 
-{#each cells.filter(hasColumn) as { cell, command } (`${cell.index} ${cell.term}`)}
+{#each drawn as { cell, text, column } (`${cell.index} ${cell.term}`)}
+  {@const size = cellSize(column, height)}
+  {@const command = fitLabel(text, Math.floor(size.width / wordWidth("x", CELL_FONT_SIZE)))}
   <g
     class="replaced click-through"
     transform="translate({xOf(cell.index)} 0)"

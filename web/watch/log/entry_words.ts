@@ -1,27 +1,52 @@
-// What a cell says of its entry: a sign for bookkeeping, and of a long command the part that tells it apart.
+// What the log says of an entry in full, and the last resort for a command that does not fit into its cell.
 
-import type { EntryCaption } from "#core/member/view/entry_labels.ts";
 import { fitLabel, fitName } from "#web/kit/geometry/text_fit.ts";
+import { bytesText } from "#web/text/bytes.ts";
 import type { logEn } from "./en.ts";
-import type { Slot } from "./log_slots.ts";
+import type { Command } from "./entry_command.ts";
+import type { RowSlot } from "./log_rows.ts";
+import type { Fold } from "./log_slots.ts";
 
 export const SIGNS = { noOp: "–", publish: "@", clusterVersion: "v" } as const;
 
+type Text = typeof logEn.matrix;
+
 /** A slot in full, for its tooltip and for screen readers. */
-export function describeSlot(slot: Slot, text: typeof logEn.matrix): string {
+export function describeSlot(slot: RowSlot, text: Text): string {
   if (slot.kind === "empty") return text.noEntry;
-  if (slot.kind === "entry") {
-    return text.spokenCell(`${slot.cell.term}`, describeEntry(slot.cell, text), text[slot.cell.safety]);
-  }
-  const count = text.folded[slot.kind](slot.count);
-  const terms = slot.terms.map((term) => term ?? text.unreported).join(" / ");
-  return slot.kind === "fold" ? text.spokenCell(terms, count, text[slot.safety]) : count;
+  if (slot.kind !== "entry") return describeFold(slot, text);
+  return text.spokenCell(`${slot.cell.term}`, describeCommand(slot.command, text), text[slot.cell.safety]);
 }
 
-/** A client's command, such as `x=7`, explains itself. */
-export function describeEntry({ label, internal }: EntryCaption, text: typeof logEn.matrix): string {
-  if (internal === undefined) return label;
-  return internal.kind === "publish" ? text.entries.publish(internal.name) : text.entries[internal.kind];
+export function describeFold(fold: Fold, text: Text): string {
+  const count = text.folded[fold.kind](fold.count);
+  const terms = fold.terms.map((term) => term ?? text.unreported).join(" / ");
+  return fold.kind === "fold" ? text.spokenCell(terms, count, text[fold.safety]) : count;
+}
+
+export function describeCommand(command: Command, { entries }: Text): string {
+  switch (command.kind) {
+    case "put": {
+      const { key, value, valueBytes, hasLease } = command;
+      const put = value === null ? entries.keepsValue(key) : `${key}=${value}`;
+      const sized = valueBytes === undefined ? put : `${put} (${bytesText(valueBytes)})`;
+      return hasLease ? entries.leased(sized) : sized;
+    }
+    case "delete":
+      return entries.delete[command.scope](command.key);
+    case "txn":
+      return entries.txn(command.key);
+    case "compact":
+      return entries.compact(command.revision);
+    case "leaseGrant":
+      return entries.leaseGrant(command.lease, command.ttl);
+    case "leaseRevoke":
+      return entries.leaseRevoke(command.lease);
+    case "label":
+      return command.label;
+    default:
+      return "name" in command ? entries[command.kind](command.name) : entries[command.kind];
+  }
 }
 
 /** Beside "user/17=on", the command "user/18=on" becomes "…r/18". */

@@ -3,17 +3,28 @@
 
 import type { LogIndex, MemberId, Term } from "#core/base/ids.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { Flight } from "#core/cluster/frame/frame.ts";
-import type { InternalEntry } from "#core/member/view/view.ts";
+import type { Flight, HostedMember } from "#core/cluster/frame/frame.ts";
+import { cellAt, reportedLogOf } from "#core/cluster/frame/reported_log.ts";
+import type { EntrySafety } from "#core/member/view/view.ts";
+import type { Command } from "./entry_command.ts";
 
 /** The term distinguishes the entry from another one that had the same index. */
 export interface FollowedEntry {
   readonly index: LogIndex;
   readonly term: Term;
-  /** The entry's contents, as in the log matrix. */
-  readonly label: string;
-  /** Set for an entry that a member wrote by itself. */
-  readonly purpose?: InternalEntry["kind"] | undefined;
+  readonly command: Command;
+}
+
+export type Copy = EntrySafety | "another" | "missing" | "inSnapshot" | "unreported";
+
+/** What a member reports of the entry. */
+export function copyAt(member: HostedMember, { index, term }: FollowedEntry): Copy {
+  const log = reportedLogOf(member);
+  if (log === null) return "unreported";
+  if (index > log.lastIndex) return "missing";
+  const cell = cellAt(log, index);
+  if (cell) return cell.term === term ? cell.safety : "another";
+  return index <= log.snapshotIndex ? "inSnapshot" : "unreported";
 }
 
 export const STATIONS = ["log", "disk", "committed", "applied"] as const;

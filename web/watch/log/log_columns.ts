@@ -9,12 +9,7 @@ import type { LogIndex } from "#core/base/ids.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import type { LogComparison } from "#core/cluster/frame/log_comparison.ts";
 import { leaderOf } from "#core/cluster/frame/reading.ts";
-import {
-  cellAt,
-  firstReportedIndex,
-  lastBootstrapIndex,
-  type ReportedLog,
-} from "#core/cluster/frame/reported_log.ts";
+import { cellAt, firstReportedIndex, type ReportedLog } from "#core/cluster/frame/reported_log.ts";
 
 export interface Column {
   readonly first: LogIndex;
@@ -34,14 +29,41 @@ export interface ColumnChoice {
 /** Enough for the two marks, and for one named entry between two folds. */
 export const COLUMN_COUNT_MIN = 5;
 
-export function chooseColumns({ frame, comparison, count, named }: ColumnChoice): Column[] {
+export function chooseColumns(choice: ColumnChoice): Column[] {
+  const { comparison: { logs }, count } = choice;
+  const [newest, setupEnd] = [newestIndexOf(logs), setupEndOf(logs)];
+  const ends = neededEnds(choice);
+  for (let index = newest; index > Math.max(setupEnd, newest - count); index--) {
+    if (logs.some((log) => cellAt(log, index))) ends.show(index);
+  }
+
+  const sorted = ends.sorted();
+  const used = sorted.map((last, at): Column => {
+    const first = (sorted[at - 1] ?? 0) + 1;
+    if (first === last) return { first, last, kind: "entry" };
+    return { first, last, kind: last <= setupEnd ? "setup" : "fold" };
+  });
+  const freeIndexes = Array.from({ length: count - used.length }, (_, at) => newest + 1 + at);
+  return [...used, ...freeIndexes.map((index): Column => ({ first: index, last: index, kind: "free" }))];
+}
+
+/** The columns that it takes to keep in view what matters. The others show further recent entries. */
+export function neededColumnCount(choice: ColumnChoice): number {
+  return neededEnds(choice).sorted().length;
+}
+
+function newestIndexOf(logs: readonly ReportedLog[]): LogIndex {
+  return Math.max(0, ...logs.map(({ lastIndex }) => lastIndex));
+}
+
+/** An uncommitted entry of the setup may be what the run is about. */
+function setupEndOf(logs: readonly ReportedLog[]): LogIndex {
+  return Math.max(0, ...logs.map(({ setupIndex, commit }) => Math.min(setupIndex, commit)));
+}
+
+function neededEnds({ frame, comparison, count, named }: ColumnChoice) {
   const { logs, commits, conflicts, firstConflict } = comparison;
-  const newest = Math.max(0, ...logs.map(({ lastIndex }) => lastIndex));
-  // An uncommitted entry of the setup may be what the run is about.
-  const setupEnd = Math.max(
-    0,
-    ...logs.map(({ cells, commit }) => Math.min(lastBootstrapIndex(cells), commit)),
-  );
+  const [newest, setupEnd] = [newestIndexOf(logs), setupEndOf(logs)];
   const logEnds = logs.filter((log) => !isMessageBehind(log, frame)).map(({ lastIndex }) => lastIndex);
   const parting = firstConflict?.index ?? Math.min(newest, ...logEnds) + 1;
 
@@ -67,21 +89,9 @@ export function chooseColumns({ frame, comparison, count, named }: ColumnChoice)
   logEnds.forEach(showUnlessSetup);
   endAt(setupEnd);
   for (const log of logs) {
-    const unreportedEnd = firstReportedIndex(log) - 1;
-    if (unreportedEnd <= log.snapshotIndex) endAt(unreportedEnd);
+    endAt(Math.min(firstReportedIndex(log) - 1, log.snapshotIndex));
   }
-  for (let index = newest; index > Math.max(setupEnd, newest - count); index--) {
-    if (logs.some((log) => cellAt(log, index))) show(index);
-  }
-
-  const sorted = [...ends].sort((a, b) => a - b);
-  const used = sorted.map((last, at): Column => {
-    const first = (sorted[at - 1] ?? 0) + 1;
-    if (first === last) return { first, last, kind: "entry" };
-    return { first, last, kind: last <= setupEnd ? "setup" : "fold" };
-  });
-  const freeIndexes = Array.from({ length: count - used.length }, (_, at) => newest + 1 + at);
-  return [...used, ...freeIndexes.map((index): Column => ({ first: index, last: index, kind: "free" }))];
+  return { show, sorted: () => [...ends].sort((a, b) => a - b) };
 }
 
 /** Whether the leader streams entries to this follower, and all that it lacks is on its way. */

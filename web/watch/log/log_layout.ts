@@ -2,8 +2,9 @@
 
 import type { LogIndex } from "#core/base/ids.ts";
 import { fitName, wordWidth } from "#web/kit/geometry/text_fit.ts";
-import { type Column, COLUMN_COUNT_MIN } from "./log_columns.ts";
+import { COLUMN_COUNT_MIN } from "./log_columns.ts";
 import type { Line } from "./log_lines.ts";
+import type { PlacedColumn } from "./log_widths.ts";
 
 export interface LogRoom {
   readonly width: number;
@@ -25,9 +26,10 @@ export interface LogLayout {
   readonly namesX: number;
   readonly cellsX: number;
   readonly headHeight: number;
+  /** While no column is widened for its command. */
   readonly columnCount: number;
   readonly columnWidth: number;
-  readonly cell: CellSize;
+  readonly cellHeight: number;
 }
 
 export interface CellSize {
@@ -78,15 +80,14 @@ export function logLayout(room: LogRoom): LogLayout {
   const height = isScrolling ? CELL_HEIGHT.scrolling : Math.max(fitting, CELL_HEIGHT.min);
   const heightWithMarks = headHeight + MARKS_HEIGHT + rowCount * (height + ROW_GAP);
   const heightMin = isScrolling ? 0 : Math.min(heightWithMarks, room.height / zoom);
-  const cell = { width: columnWidth - COLUMN_GAP, height };
-  return { zoom, width, heightMin, namesX, cellsX, headHeight, columnCount, columnWidth, cell };
+  return { zoom, width, heightMin, namesX, cellsX, headHeight, columnCount, columnWidth, cellHeight: height };
 }
 
 /** The top of each line, followed by the bottom of the last one. */
-export function lineTops(lines: readonly Line[], { headHeight, cell }: LogLayout): number[] {
+export function lineTops(lines: readonly Line[], { headHeight, cellHeight }: LogLayout): number[] {
   const tops = [headHeight];
   for (const line of lines) {
-    const height = line.kind === "row" ? cell.height + ROW_GAP : markHeightOf(line);
+    const height = line.kind === "row" ? cellHeight + ROW_GAP : markHeightOf(line);
     tops.push(tops.at(-1)! + height);
   }
   return tops;
@@ -98,10 +99,12 @@ function markHeightOf(line: Line): number {
 }
 
 /** The left edge of an entry. Inside a fold, each entry takes an equal share of the column. */
-export function xOf(index: LogIndex, columns: readonly Column[], { cellsX, columnWidth }: LogLayout): number {
-  const at = columns.findIndex(({ last }) => index <= last);
-  if (at < 0) return cellsX + columns.length * columnWidth;
-  const { first, last } = columns[at]!;
+export function xOf(index: LogIndex, columns: readonly PlacedColumn[], { cellsX }: LogLayout): number {
+  const { first, last, x, width } = columns.find(({ last }) => index <= last) ?? columns.at(-1)!;
   const share = Math.max(index - first, 0) / (last - first + 1);
-  return cellsX + (at + share) * columnWidth;
+  return cellsX + x + Math.min(share, 1) * width;
+}
+
+export function cellSize({ width }: Pick<PlacedColumn, "width">, height: number): CellSize {
+  return { width: width - COLUMN_GAP, height };
 }

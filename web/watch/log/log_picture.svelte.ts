@@ -2,16 +2,16 @@
 
 import type { LogIndex } from "#core/base/ids.ts";
 import { compareLogs } from "#core/cluster/frame/log_comparison.ts";
-import { entryLabel } from "#core/cluster/frame/reading.ts";
 import { cellAt, firstReportedIndex } from "#core/cluster/frame/reported_log.ts";
 import type { LogCell } from "#core/member/view/view.ts";
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import type { Session } from "../session.svelte.ts";
-import { describeEntry } from "./entry_words.ts";
-import { chooseColumns, type Column, unfolded } from "./log_columns.ts";
-import { logLayout, type LogRoom } from "./log_layout.ts";
+import { type Column, unfolded } from "./log_columns.ts";
+import { LogCommands } from "./log_commands.ts";
+import { logLayout, type LogRoom, TWO_LINES_HEIGHT_MIN } from "./log_layout.ts";
 import { linesOf } from "./log_lines.ts";
 import { rowsOf } from "./log_rows.ts";
+import { placeColumns } from "./log_widths.ts";
 
 type Room = Omit<LogRoom, "names" | "lines" | "newestIndex">;
 
@@ -28,6 +28,11 @@ export class LogPicture {
 
   readonly comparison = $derived.by(() => compareLogs(this.#session.logFrame));
 
+  readonly #commands = $derived.by(() => {
+    const { logFrame, page } = this.#session;
+    return new LogCommands(this.comparison.logs, logFrame, page.text.matrix.cells);
+  });
+
   readonly layout = $derived.by(withStableIdentity(() => {
     const names = this.#session.logFrame.members.map(({ name }) => name);
     const newestIndex = Math.max(0, ...this.comparison.logs.map(({ lastIndex }) => lastIndex));
@@ -42,12 +47,16 @@ export class LogPicture {
     const opened = this.opened.filter((index) => comparison.logs.some((log) => cellAt(log, index)));
     // One entry of an opened fold comes first, so that a press always shows something.
     const named = [opened[0], ...selected, ...stepped, ...opened].filter((index) => index !== undefined);
-    return chooseColumns({ frame, comparison, count: this.layout.columnCount, named });
+    const { columnCount: count, columnWidth: plainWidth, cellHeight } = this.layout;
+    const showsCommands = cellHeight >= TWO_LINES_HEIGHT_MIN;
+    const widthsAt = (index: LogIndex) =>
+      showsCommands ? this.#commands.widthsAt(index, plainWidth) : { narrow: plainWidth, wide: plainWidth };
+    return placeColumns({ frame, comparison, count, named, plainWidth, widthsAt });
   }));
 
   readonly rows = $derived.by(withStableIdentity(() => {
-    const { comparison, columns, layout } = this;
-    return rowsOf({ frame: this.#session.logFrame, comparison, columns, cellWidth: layout.cell.width });
+    const { comparison, columns } = this;
+    return rowsOf({ frame: this.#session.logFrame, comparison, columns, commands: this.#commands });
   }));
 
   readonly lines = $derived.by(withStableIdentity(() => {
@@ -63,9 +72,8 @@ export class LogPicture {
     this.#room = room;
   }
 
-  /** A real cluster's entries cannot be followed, and only reported entries can be unfolded. */
-  canPress({ kind, first, last }: Column): boolean {
-    if (kind === "entry" && this.#session.isReal) return false;
+  /** Only reported entries can be followed or unfolded. */
+  canPress({ first, last }: Column): boolean {
     return this.comparison.logs.some((log) =>
       Math.max(first, firstReportedIndex(log)) <= Math.min(last, log.lastIndex)
     );
@@ -74,7 +82,7 @@ export class LogPicture {
   /** Opens a fold, or follows an entry: the given copy, or else that of the most up-to-date log. */
   press(column: Column, copy?: LogCell): void {
     if (!this.canPress(column)) return;
-    const { selection, page } = this.#session;
+    const { selection } = this.#session;
     const { logs } = this.comparison;
     this.#session.touched();
     if (column.kind !== "entry") {
@@ -83,9 +91,8 @@ export class LogPicture {
     }
     const ranked = logs.toSorted((a, b) => b.newestTerm - a.newestTerm);
     const cell = copy ?? ranked.flatMap((log) => cellAt(log, column.first) ?? [])[0]!;
-    const { index, term, internal } = cell;
+    const { index, term } = cell;
     const isFollowed = selection.followed?.index === index && selection.followed.term === term;
-    const label = entryLabel(this.#session.logFrame, describeEntry(cell, page.text.matrix));
-    selection.followed = isFollowed ? null : { index, term, label, purpose: internal?.kind };
+    selection.followed = isFollowed ? null : { index, term, command: this.#commands.commandOf(cell) };
   }
 }

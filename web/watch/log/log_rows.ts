@@ -3,14 +3,13 @@
 import type { LogIndex, MemberId } from "#core/base/ids.ts";
 import type { ClusterFrame, MemberReport } from "#core/cluster/frame/frame.ts";
 import type { LogComparison } from "#core/cluster/frame/log_comparison.ts";
-import { type Disc, discOf, entryLabel, leaderOf } from "#core/cluster/frame/reading.ts";
-import { cellAt } from "#core/cluster/frame/reported_log.ts";
+import { type Disc, discOf, leaderOf } from "#core/cluster/frame/reading.ts";
 import { isCut } from "#core/cluster/network/links.ts";
-import { wordWidth } from "#web/kit/geometry/text_fit.ts";
-import { shortCommand, SIGNS } from "./entry_words.ts";
-import type { Column } from "./log_columns.ts";
-import { CELL_FONT_SIZE } from "./log_layout.ts";
+import type { LogCell } from "#core/member/view/view.ts";
+import type { Command } from "./entry_command.ts";
+import type { LogCommands } from "./log_commands.ts";
 import { type Slot, slotOf } from "./log_slots.ts";
+import type { PlacedColumn } from "./log_widths.ts";
 
 export interface Row {
   readonly id: MemberId;
@@ -26,34 +25,30 @@ export interface Row {
   readonly progress: { readonly match: LogIndex; readonly next: LogIndex; readonly isRepair: boolean } | null;
 }
 
-/** `command` is what fits into an entry's cell. */
-export type RowSlot = Slot & { readonly column: Column; readonly command: string };
+/** `text` is what fits into an entry's cell. */
+export type RowSlot =
+  & (Exclude<Slot, { kind: "entry" }> | {
+    readonly kind: "entry";
+    readonly cell: LogCell;
+    readonly command: Command;
+    readonly text: string;
+  })
+  & { readonly column: PlacedColumn };
 
 interface RowParts {
   readonly frame: ClusterFrame;
   readonly comparison: LogComparison;
-  readonly columns: readonly Column[];
-  readonly cellWidth: number;
+  readonly columns: readonly PlacedColumn[];
+  readonly commands: LogCommands;
 }
 
-export function rowsOf({ frame, comparison: { logs, conflicts }, columns, cellWidth }: RowParts): Row[] {
+export function rowsOf({ frame, comparison: { logs, conflicts }, columns, commands }: RowParts): Row[] {
   const leader = frame.reported ? null : leaderOf(frame)?.view;
-  const unitsMax = Math.floor((cellWidth - 3) / wordWidth("x", CELL_FONT_SIZE));
 
-  // A column's neighbours come from all logs, so that the copies of an entry read the same.
-  const neighbours = columns.map(({ first }) => {
-    const cells = logs.flatMap((log) => [first - 1, first, first + 1].flatMap((at) => cellAt(log, at) ?? []));
-    const labels = new Set(cells.map(({ label }) => label));
-    return [...labels].map((label) => entryLabel(frame, label));
-  });
-
-  function labelled(slot: Slot, at: number): RowSlot {
-    const column = columns[at]!;
-    if (slot.kind !== "entry") return { ...slot, column, command: "" };
-    const cell = { ...slot.cell, label: entryLabel(frame, slot.cell.label) };
-    const { internal, label } = cell;
-    const command = internal ? SIGNS[internal.kind] : shortCommand(label, neighbours[at]!, unitsMax);
-    return { kind: "entry", cell, column, command };
+  function labelled(slot: Slot, column: PlacedColumn): RowSlot {
+    if (slot.kind !== "entry") return { ...slot, column };
+    const { cell } = slot;
+    return { ...slot, column, command: commands.commandOf(cell), text: commands.textOf(cell, column.width) };
   }
 
   return frame.members.map((member) => {
@@ -69,10 +64,26 @@ export function rowsOf({ frame, comparison: { logs, conflicts }, columns, cellWi
       id,
       name,
       disc: discOf(member),
-      slots: log ? columns.map((column, at) => labelled(slotOf(log, column), at)) : null,
+      slots: log ? columns.map((column) => labelled(slotOf(log, column), column)) : null,
       report: report?.log ? { ...report.log, applied: view?.applied ?? 0 } : null,
       conflictIndex: conflict?.index ?? null,
       progress: progress ? { match: progress.match, next: progress.next, isRepair } : null,
     };
   });
+}
+
+/** Joins the slots of a snapshot, which come first, into one bar. */
+export function withOneSnapshot(slots: readonly RowSlot[]): readonly RowSlot[] {
+  const parts = slots.flatMap((slot) => slot.kind === "snapshot" ? [slot] : []);
+  if (parts.length < 2) return slots;
+  const end = parts.at(-1)!;
+  const count = parts.reduce((sum, part) => sum + part.count, 0);
+  const column = {
+    ...end.column,
+    kind: "fold",
+    first: 1,
+    x: 0,
+    width: end.column.x + end.column.width,
+  } as const;
+  return [{ ...end, count, column }, ...slots.slice(parts.length)];
 }

@@ -11,13 +11,19 @@ export const logPanelsEn = {
         "A leader commits entries of earlier terms only through one of its own, so it starts with an empty one.",
       publish: "Each member announces its address when it starts, so that any member can list them all.",
       clusterVersion: "The members agree on one version, so that they all use the same features.",
+      joinLease: "With --join, members take turns, and mark an unfinished join. They do both with leases.",
     },
+    withheld: "The member does not reveal the key: the entry is not applied yet, or authentication is on.",
     stations: { log: "in its log", disk: "on its disk", committed: "committed", applied: "applied" },
     unit: "ms",
     after: (ms: number) => (ms < 0.05 ? "0" : `+${ms.toFixed(1)}`),
-    another: "has another entry here",
     before: "had it before this page opened",
-    missing: "does not have it",
+    copies: {
+      another: "has another entry here",
+      missing: "does not have it",
+      inSnapshot: "has a snapshot that covers this index",
+      unreported: "does not report this entry",
+    },
     held: (needed: number, ms: number, isCommitted: boolean) =>
       `On ${plural(needed, "disk", "disks")} after ${ms.toFixed(1)} ms. ${
         isCommitted ? "It is committed and cannot be lost." : "No leader has committed it yet."

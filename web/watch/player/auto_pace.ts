@@ -7,7 +7,7 @@ import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
 import { isCut, linkState } from "#core/cluster/network/links.ts";
 import { answersTo, quorumIn } from "#core/cluster/frame/quorum.ts";
 import { isUp, leaderOf, timingOf, workingLeader } from "#core/cluster/frame/reading.ts";
-import { lastBootstrapIndex } from "#core/cluster/frame/reported_log.ts";
+import { lastBootstrapIndex } from "#core/member/view/setup.ts";
 import { OPENING_SCALE, SETTLED_SCALE } from "#workers/browser/live/auto_speed.ts";
 
 /** Real milliseconds for a whole wait. While a leader is cut off, the visitor gets time to write to it. */

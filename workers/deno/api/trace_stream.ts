@@ -10,7 +10,9 @@
 import http from "node:http";
 import type { Input, Output } from "#core/member/io.ts";
 import { TraceCollector } from "#core/member/view/trace_line.ts";
-import type { LogCell } from "#core/member/view/view.ts";
+import { captionOf } from "#core/member/view/member_view.ts";
+import { lastSetupIndex, withJoinLeases } from "#core/member/view/setup.ts";
+import { LOG_CELLS_MAX, type LogCell, type MemberView } from "#core/member/view/view.ts";
 import type { Member } from "#core/member/member.ts";
 import type { MemberId } from "#core/base/ids.ts";
 
@@ -22,7 +24,7 @@ const WAITING_BYTES_MAX = 256 * 1024;
 /** Missed lines in a row after which a reader is disconnected: half a minute. */
 const MISSED_BEATS_MAX = 300;
 
-type TracedMember = Pick<Member, "view" | "machine" | "setWatched">;
+type TracedMember = Pick<Member, "view" | "entryAt" | "machine" | "setWatched">;
 
 interface Reader {
   readonly response: http.ServerResponse;
@@ -96,8 +98,9 @@ export class TraceStream {
     const view = this.#member.view({ hashed: false });
     // An entry that is not applied yet may follow one that turns authentication on.
     const shownIndex = this.#member.machine.auth.enabled ? 0 : this.#isByDefault ? view.applied : Infinity;
-    const log = view.log.map((cell) => cell.index > shownIndex ? withoutData(cell) : cell);
-    const beat = JSON.stringify(this.#collector.takeLine({ ...view, log }));
+    const log = withJoinLeases(view.log).map((cell) => cell.index > shownIndex ? withoutData(cell) : cell);
+    const setupIndex = lastSetupIndex(this.#oldestCells(view));
+    const beat = JSON.stringify(this.#collector.takeLine({ ...view, log, setupIndex }));
     for (const reader of this.#readers) {
       const { response } = reader;
       if (response.writableLength > WAITING_BYTES_MAX) {
@@ -109,12 +112,23 @@ export class TraceStream {
       reader.missed = 0;
     }
   }
+
+  /** The committed start of the log, which a view has only while the log is short. */
+  #oldestCells({ firstIndex, commit, members }: MemberView): readonly LogCell[] {
+    const length = firstIndex === 1 ? Math.min(commit, LOG_CELLS_MAX) : 0;
+    return Array.from({ length }, (_, at) => {
+      const entry = this.#member.entryAt(at + 1), { index, term, kind } = entry;
+      return { ...captionOf(entry, members), index, term, kind, safety: "committed" };
+    });
+  }
 }
 
-/** The label keeps neither key nor value. */
-function withoutData(cell: LogCell): LogCell {
-  if (cell.kind !== "normal") return cell;
-  if (cell.label.startsWith("del ")) return { ...cell, label: "del" };
-  // A long key is cut off before the "=".
-  return /[=…]/.test(cell.label) ? { ...cell, label: "put" } : cell;
+/** The cell keeps no key, value or lease. */
+function withoutData(whole: LogCell): LogCell {
+  const { details, ...cell } = whole;
+  if (cell.kind !== "normal" || cell.internal || details?.kind === "joinLease") return whole;
+  if (details?.kind === "delete") return { ...cell, label: "del" };
+  // Without details, a put's label is its whole key and value.
+  const isPut = details ? details.kind === "put" : cell.label.includes("=");
+  return isPut ? { ...cell, label: "put" } : cell;
 }

@@ -5,17 +5,17 @@
 //   machine, can then tell an abandoned learner from one that an operator added.
 
 import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
-import { memberIdFor } from "#core/member/wire/etcd_ids.ts";
+import { joinLock, joinMark } from "#core/member/membership/join_leases.ts";
 import { Lease } from "#core/member/wire/gen/rpc_pb.ts";
 import { idToUint64 } from "#core/member/wire/integers.ts";
 import { type ApiClient, isClusterError } from "../client/api_client.ts";
 
-const LOCK = leaseOf([]);
+const LOCK = { ID: idToUint64(joinLock()) };
 const LOCK_SECONDS = 3n;
 const MARK_SECONDS = 7n * 24n * 3_600n;
 
 function leaseOf(peerUrls: readonly string[]): { ID: bigint } {
-  return { ID: idToUint64(memberIdFor(peerUrls, "flotilla-join")) >> 1n };
+  return { ID: idToUint64(joinMark(peerUrls)) };
 }
 
 /** Null if another join holds the lock. */

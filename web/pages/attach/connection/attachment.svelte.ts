@@ -23,12 +23,15 @@ import {
   nodesOf,
 } from "./attached_nodes.ts";
 import { type EventEntry, EventObserver, nodeNameOf, type ObservedEvent } from "../stage/observed_events.ts";
+import { FollowedWrite, type TracedLog } from "../stage/followed_write.ts";
+import { captionOf, type KeyRequest, requestEvent, verdictEvent } from "../stage/request_events.ts";
 import { decimalOf, type HexId, type ListedMember, readMembers } from "./responses.ts";
 import type { Ballot } from "./trace_watch.svelte.ts";
 
 const MEMBERS_EVERY_MS = 1_000;
 const NOW_EVERY_MS = 250;
 const TRACE_WAIT_MS_MAX = 5_000;
+const FOLLOWED_WRITES_MAX = 50;
 const ACCESS_PROBE = { key: btoa("health"), serializable: true, count_only: true };
 
 export class Attachment {
@@ -111,6 +114,8 @@ export class Attachment {
   #wakeMembers = new AbortController();
   #observer = new EventObserver();
   #login: Login | null = null;
+  /** Oldest first. */
+  readonly #followedWrites = new Map<FollowedWrite, KeyRequest>();
   #traceBehindSinceMs: number | null = null;
 
   constructor() {
@@ -173,6 +178,7 @@ export class Attachment {
     this.members = null;
     this.clusterId = null;
     this.events = [];
+    this.#followedWrites.clear();
     this.connectionCount += 1;
     this.chosen = null;
     this.pane = null;
@@ -185,8 +191,40 @@ export class Attachment {
     this.#startPolling(endpoint, { isNamed: true });
   }
 
-  /** Adds an event that the page itself has caused. */
-  note(what: ObservedEvent): void {
+  /** Sends a request of the visitor, and adds what becomes of it to the events. */
+  async noted(request: KeyRequest, send: () => Promise<RequestResult<Json>>): Promise<RequestResult<Json>> {
+    const caption = captionOf(request);
+    const write = caption && new FollowedWrite(caption, this.#tracedLogs);
+    if (write) this.#followedWrites.set(write, request);
+    const answer = await send();
+    // After the caller has dated the response, so that the chapter opens on the outcome, and not on the wait.
+    setTimeout(() => {
+      const event = requestEvent(request, answer);
+      this.#note(event);
+      if (write === null) return;
+      write.look(this.#tracedLogs);
+      if (event.kind === "wrote" || event.kind === "deleted") this.#followedWrites.delete(write);
+      else write.fail();
+    });
+    return answer;
+  }
+
+  get #tracedLogs(): readonly TracedLog[] {
+    return this.own.flatMap(({ trace }) => trace?.glance ?? []);
+  }
+
+  #followWrites(): void {
+    for (const [write, request] of this.#followedWrites) {
+      write.look(this.#tracedLogs);
+      const { verdict } = write;
+      if (verdict !== null) this.#note(verdictEvent(request, verdict));
+      if (verdict !== null || this.#followedWrites.size > FOLLOWED_WRITES_MAX) {
+        this.#followedWrites.delete(write);
+      }
+    }
+  }
+
+  #note(what: ObservedEvent): void {
     this.#observer.add(Date.now(), what);
     this.events = this.#observer.entries;
   }
@@ -362,6 +400,7 @@ export class Attachment {
     while (!signal.aborted) {
       this.nowMs = Date.now();
       this.#followRunner();
+      this.#followWrites();
       await pause(NOW_EVERY_MS, signal);
     }
   }

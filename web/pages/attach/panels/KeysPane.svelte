@@ -8,7 +8,6 @@ import { shownKey, shownValue } from "./key_bytes.ts";
 import { KeyForm, VALUE_LENGTH_MAX } from "./key_form.svelte.ts";
 import { failureSentence } from "./notice.ts";
 import { type KeyRow, readHeader, readKeyPage } from "../connection/responses.ts";
-import { requestEvent } from "../stage/gateway_requests.ts";
 import { getWords } from "../words.svelte.ts";
 
 let { name }: { name: string } = $props();
@@ -59,13 +58,8 @@ async function run(verb: "get" | "put" | "delete"): Promise<void> {
   const request = ++requestCount;
   const sent = { verb, name, key, value };
   notice = () => "";
-  const asked =
-    verb === "put"
-      ? await keys.put(key, value!)
-      : verb === "get"
-        ? await keys.get(key)
-        : await keys.delete(key);
-  if (sent.name !== "") attachment.note(requestEvent(sent, asked));
+  const send = () => (verb === "put" ? keys.put(key, value!) : keys[verb](key));
+  const asked = await (sent.name === "" ? send() : attachment.noted(sent, send));
   if (request !== requestCount) return;
   const shown = shownKey(key);
   if (asked.kind !== "ok") {

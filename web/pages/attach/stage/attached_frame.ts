@@ -63,7 +63,7 @@ function viewOf(node: AttachedNode, attachment: Attachment): MemberView | null {
     const { term, index, applied } = watch.status;
     const known = applied ?? index;
     const role = roleOf(node, watch) as MemberView["role"];
-    return { ...unknown, role, term, commit: known, applied: known, lastIndex: known, snapshotIndex: known };
+    return { ...unknown, role, term, commit: known, applied: known, lastIndex: known };
   }
   const { role, term, commit, applied, firstIndex, lastIndex, durableIndex, timer, log, heard } = glance;
   return {
@@ -77,8 +77,9 @@ function viewOf(node: AttachedNode, attachment: Attachment): MemberView | null {
     durableIndex,
     timer,
     log,
-    // Entries older than the reported ones are drawn as if they were in a snapshot.
-    snapshotIndex: Math.min((log[0]?.index ?? firstIndex) - 1, durableIndex),
+    // Only a snapshot lets a member drop the start of its log.
+    snapshotIndex: glance.snapshotIndex ?? firstIndex - 1,
+    ...(glance.setupIndex !== undefined && { setupIndex: glance.setupIndex }),
     // An election takes only milliseconds, so its votes stay visible for a few seconds.
     votes: attachment.ballots.filter((ballot) => ballot.candidate === glance.id && ballot.term === term)
       .map(({ voter, granted }) => ({ voter: voter as MemberId, granted })),

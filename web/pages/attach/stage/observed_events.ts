@@ -19,6 +19,12 @@ export type ObservedEvent =
     readonly name: string;
     readonly words: readonly string[];
   }
+  /** What the logs show of an unconfirmed write. `words` are its verb, what was asked, and its index if known. */
+  | {
+    readonly kind: "writeLost" | "writeCommitted";
+    readonly name: string;
+    readonly words: readonly string[];
+  }
   /** The leader `name` has transferred its leadership. `words` are its successor and the new term. */
   | { readonly kind: "handedOver"; readonly name: string; readonly words: readonly string[] }
   | { readonly kind: "noLeader" }

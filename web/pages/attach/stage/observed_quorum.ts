@@ -16,12 +16,16 @@ export function observedQuorum(attachment: Attachment, text: AttachStrings): Rep
     pips: nodes.filter(({ id, isLearner }) => id !== null && !isLearner)
       .map(({ state }) => state === "answers" ? "up" : "unheard"),
     quorum: text.quorum(needed, voters),
-    sentence: leader === null && answering >= needed
-      ? text.answersWithoutLeader(answering)
-      : apart.length > 0
-      ? text.answersApart(answering, apart.length)
-      : answering >= needed && caughtUp.length < adviser.situation.working.length
-      ? text.answersCaughtUp(answering, caughtUp.length)
-      : text.quorumAnswers(answering, needed),
+    sentence: sentence(),
   };
+
+  function sentence(): string {
+    const hasQuorum = answering >= needed;
+    if (leader === null && hasQuorum) return text.answersWithoutLeader(answering);
+    if (leader !== null && apart.length > 0) return text.answersApart(answering, apart.length);
+    const isLagging = hasQuorum && caughtUp.length < adviser.situation.working.length;
+    return isLagging
+      ? text.answersCaughtUp(answering, caughtUp.length)
+      : text.quorumAnswers(answering, needed);
+  }
 }

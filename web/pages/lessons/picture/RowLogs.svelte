@@ -5,7 +5,7 @@ import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import type { LogCell as Cell } from "#core/member/view/view.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import { describeSlot, shortCommand, SIGNS } from "#web/watch/log/entry_words.ts";
+import { describeFold, shortCommand, SIGNS } from "#web/watch/log/entry_words.ts";
 import LogCell from "#web/watch/log/LogCell.svelte";
 import LogFold from "#web/watch/log/LogFold.svelte";
 import type { Slot } from "#web/watch/log/log_slots.ts";
@@ -54,7 +54,8 @@ function describeLog({ id, slots }: DrawnLog): string {
 
 function describe(slot: Slot): string {
   if (slot.kind === "snapshot") return text.scene.snapshot;
-  if (slot.kind !== "entry") return describeSlot(slot, matrix);
+  if (slot.kind === "empty") return matrix.noEntry;
+  if (slot.kind !== "entry") return describeFold(slot, matrix);
   const { cell } = slot;
   return text.picture.entry(entryWords(cell, frame, matrix.words), cell.term, STATES[cell.safety]);
 }

@@ -4,7 +4,6 @@ import type { LogIndex, MemberId } from "#core/base/ids.ts";
 import type { Election } from "#core/cluster/account/lines.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { compareLogs } from "#core/cluster/frame/log_comparison.ts";
-import { lastBootstrapIndex } from "#core/cluster/frame/reported_log.ts";
 import type { ShownLogs } from "#core/teaching/lessons/mod.ts";
 import { chooseColumns, type Column, type ColumnChoice } from "#web/watch/log/log_columns.ts";
 import { type Slot, slotOf } from "#web/watch/log/log_slots.ts";
@@ -36,7 +35,7 @@ export function logTable(
 ): LogTable {
   const comparison = compareLogs(frame);
   const { logs } = comparison;
-  const first = from ?? Math.max(0, ...logs.map(({ cells }) => lastBootstrapIndex(cells))) + 1;
+  const first = from ?? Math.max(0, ...logs.map(({ setupIndex }) => setupIndex)) + 1;
   const last = to ?? first + rowCount - 1;
   const votes = election?.tally.parts ?? [];
   const deciding = new Map(
