@@ -55,10 +55,12 @@ Deno.test("six runs stay open, among them those in sight, however long the chain
   };
   const player = new Player(newCluster());
   const owner = { startOver: () => {}, carry: newCluster };
-  player.runs.beside = player.runs.open(newCluster(), owner);
+  player.runs.beside = player.runs.open(newCluster(), { stageOwner: owner, address: null });
   const compared = player.runs.beside.cluster;
 
-  for (let count = 0; count < 7; count++) player.runs.open(newCluster(), owner);
+  for (let count = 0; count < 7; count++) {
+    player.runs.open(newCluster(), { stageOwner: owner, address: null });
+  }
   assert.equal(closed.has(compared), false);
   assert.equal(closed.size, 3);
 

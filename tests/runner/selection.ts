@@ -35,6 +35,7 @@ const LONG_FORMS: readonly TestRun[] = [
   { file: "tests/join/service_starts_e2e_test.ts", args: ["--all"] },
   { file: "tests/join/walk_e2e_test.ts", args: ["--all"] },
   { file: "tests/lessons/playthrough/live_lessons_e2e_test.ts", args: ["--all"] },
+  { file: "tests/player/kept_work_slow_test.ts", args: ["--all"] },
   { file: "tests/player/walk_e2e_test.ts", args: ["--all"] },
   { file: "tests/player/walk_slow_test.ts", args: ["--all"] },
   { file: "tests/setup/check/against_etcd_e2e_test.ts", args: ["--all"] },

@@ -34,7 +34,7 @@ import { NoCluster } from "./player/shown_cluster.ts";
 import { type Topology, topologyOf } from "./topology.ts";
 import { Ticker } from "./stage/ticker.ts";
 import { Player } from "./player/player.svelte.ts";
-import { type Lane, rootOf } from "./player/runs.svelte.ts";
+import { type Lane, rootOf } from "./player/lane.ts";
 import { isCrowded } from "./stage/few_at_once.ts";
 import { type FramePace, FrameSchedule } from "./frame_schedule.ts";
 import { Stage } from "./stage/stage.svelte.ts";
@@ -189,7 +189,8 @@ export class Session {
     this.clock = $state.raw(player.frame.clock);
     this.monitor = new RunMonitor(player, page);
     this.sharing = new Sharing(player, page);
-    this.lastRun = new LastRun(player, page);
+    this.lastRun = new LastRun(player.runs);
+    player.runs.onEvict = ({ id }) => (page.notice = () => page.text.runs.lastRun.closed(id + 1));
     player.onEnter = (lane) => this.#entered(lane);
     player.onControl = () => this.touched();
     this.stage = new Stage(player, () => this.#resetTools());
@@ -390,7 +391,7 @@ export class Session {
       this.player.runs.ownWasReplaced();
       this.page.notice = () => this.page.text.hosting.disksDeleted;
     };
-    void this.lastRun.load();
+    this.lastRun.start();
     const opened = await open(onDisksDeleted).catch((cause: Error) => Promise.reject(this.error = cause));
     const { problem, cluster: { frame } } = opened;
     if (problem !== undefined) reportSimulated(this.page, problem);

@@ -14,6 +14,9 @@ import type { ClientRequest, ClientResponse, WatchCreate } from "#core/member/io
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { Failure, type Reason } from "#core/base/reason.ts";
 import type { LivePast } from "#core/cluster/recording/format.ts";
+import type { RecordedPart } from "#core/cluster/timeline/saved_runs/recorded_part.ts";
+import type { RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
+import type { RunText } from "./run_text.ts";
 import type { LeaseView } from "#core/member/view/lease_view.ts";
 
 /** The first and the last moment that can be shown. */
@@ -120,6 +123,12 @@ export interface ClusterMemory {
   readonly liveUntilMs?: number;
   /** What live members did until then. Null if its beginning has been dropped, or it is too large to share. */
   recordedUntil?(ms: number): Promise<LivePast | null>;
+  /** That recording, for a run that was opened with one. */
+  readonly recording?: RecordedPart["live"];
+  /** A live cluster's run up to a moment, as for `branchAt`, in the text of a file. A worker writes it. */
+  textUntil?(ms: number, isExact: boolean): Promise<RunText>;
+  /** The same for a branch of a live cluster, given its simulated part. */
+  textOfBranch?(file: RunFile): Promise<RunText>;
   /** In a simulated run: what was reported after the archive's last event. */
   readonly unnumbered?: ClusterEvent["unnumbered"];
   /** Whether recorded actions are still ahead. A new action or request discards them. Default: false. */

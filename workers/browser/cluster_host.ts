@@ -39,6 +39,8 @@ import { TAB_REASONS } from "./reasons.ts";
 import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 import { FrameRequest } from "./frame_request.ts";
 import type { LivePast } from "#core/cluster/recording/format.ts";
+import type { RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
+import type { RunText } from "./run_text.ts";
 import type { LeaseView } from "#core/member/view/lease_view.ts";
 
 export type OpenedCluster =
@@ -180,13 +182,26 @@ export class ClusterHost implements Cluster {
   }
 
   async branchAt(ms: number, isExact = false): Promise<SimRun> {
+    const { cluster } = this.#registry, { memory, eventLog } = this.#run;
+    return await memory.branchAt(await this.#reportedMoment(ms, isExact), cluster, eventLog.archive);
+  }
+
+  async textUntil(ms: number, isExact: boolean): Promise<RunText> {
+    const { cluster } = this.#registry, { memory, eventLog } = this.#run;
+    return await memory.runText(await this.#reportedMoment(ms, isExact), cluster, eventLog.archive);
+  }
+
+  async textOfBranch(file: RunFile): Promise<RunText> {
+    return await this.#run.memory.runText(file, this.#registry.cluster, this.#run.eventLog.archive);
+  }
+
+  /** Waits for the members' reports. Unless `isExact`, the present includes all that they have reported. */
+  async #reportedMoment(ms: number, isExact: boolean): Promise<number> {
     this.#lifecycle.requireSettled();
-    const { plan, roster } = this.#registry.cluster;
     // A worker learns late that the clock has slowed down or stopped, so it can be ahead of the page.
     const isPresent = !isExact && ms > this.now() - SAME_MOMENT_MS;
     await this.drain();
-    const atMs = isPresent ? this.#latestMs : Math.floor(ms);
-    return await this.#run.memory.branchAt(atMs, { plan, roster }, this.#run.eventLog.archive);
+    return isPresent ? this.#latestMs : Math.floor(ms);
   }
 
   async recordedUntil(ms: number): Promise<LivePast | null> {

@@ -3,7 +3,7 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import { FOLLOW_UP } from "#core/cluster/actions/operator_event.ts";
-import { type ClusterEvent, EVENT_COUNT_MAX } from "#core/cluster/events.ts";
+import { type ClusterEvent, EVENT_COUNT_MAX, isClockEvent } from "#core/cluster/events.ts";
 import type { Flight } from "#core/cluster/frame/frame.ts";
 
 /** Events kept for the player. When there are more, the oldest quarter is dropped. */
@@ -22,6 +22,7 @@ export interface DroppedEvents {
 const dropped = new WeakMap<readonly ClusterEvent[], DroppedEvents>();
 /** The first event of each archive's newest action. An older action, such as a load, can have later events. */
 const lastActions = new WeakMap<readonly ClusterEvent[], ClusterEvent>();
+const actions = new WeakMap<readonly ClusterEvent[], Set<number>>();
 
 export class EventLog {
   #events: ClusterEvent[] = [];
@@ -105,7 +106,10 @@ export function keepByTime(archive: ClusterEvent[], event: ClusterEvent): void {
   if (archive.length === 0) {
     dropped.delete(archive);
     lastActions.delete(archive);
+    actions.set(archive, new Set());
   }
+  const action = actionIdOf(event);
+  if (action !== null) actions.get(archive)?.add(action);
   const last = lastActions.get(archive);
   if ((pressIdOf(event) ?? 0) > (last ? pressIdOf(last)! : 0)) lastActions.set(archive, event);
   let place = archive.length;
@@ -126,6 +130,21 @@ export function lastActionIn(archive: readonly ClusterEvent[]): ClusterEvent | n
   const last = lastActions.get(archive);
   const { untilMs = -Infinity } = droppedFrom(archive);
   return last !== undefined && last.atMs > untilMs ? last : null;
+}
+
+/**
+ * Every action in an archive, also those that it has dropped. The visitor's have the numbers of their presses,
+ * and those of a script or a recording negative ones. A branch has the same numbers for the same actions.
+ */
+export function actionsIn(archive: readonly ClusterEvent[]): ReadonlySet<number> {
+  return actions.get(archive) ?? new Set();
+}
+
+function actionIdOf(one: ClusterEvent): number | null {
+  if (!one.isScripted) return pressIdOf(one);
+  const action = one.event.kind === "operator" ? one.event : one.cause;
+  const endsAction = action !== undefined && !isClockEvent(one) && action.press?.isLast !== false;
+  return endsAction ? -one.number : null;
 }
 
 /** The press that an event belongs to, if this visitor made it. */

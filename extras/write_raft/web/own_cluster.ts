@@ -8,7 +8,7 @@ import { SimRun } from "#core/cluster/timeline/run.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
 import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 import type { StageHandle } from "#web/watch/stage/stage.svelte.ts";
-import type { StageOwner } from "#web/watch/player/runs.svelte.ts";
+import type { StageOwner } from "#web/watch/player/lane.ts";
 
 const SIZE = 3;
 

@@ -39,7 +39,7 @@ pageTest("an action in the past can be undone", "site", async ({ page }) => {
 
   await page.keyboard.press("u");
 
-  await untilRun(page, "C");
+  await untilRun(page, "A");
   await page.locator("[data-role=stopped]").waitFor({ state: "detached" });
 });
 

@@ -7,7 +7,7 @@ import { type AddressBar, type LoadedPage, Router, type Scope } from "#web/app/r
 import { hashOf, type Place } from "#web/app/router.ts";
 import { Stage } from "#web/watch/stage/stage.svelte.ts";
 import { Player } from "#web/watch/player/player.svelte.ts";
-import type { StageOwner } from "#web/watch/player/runs.svelte.ts";
+import type { StageOwner } from "#web/watch/player/lane.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
 import "#web/watch/player/run_modules.ts";
 import { PLAIN_STATE, stubGlobals } from "../../support/stub_globals.ts";

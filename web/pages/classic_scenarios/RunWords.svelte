@@ -6,7 +6,7 @@ import { momentsZh } from "./zh.ts";
 import { hashOf } from "#web/app/router.ts";
 import { examHash } from "../../addresses/exam.ts";
 import { getPlayer } from "#web/watch/session.svelte.ts";
-import { type Lane, rootOf } from "#web/watch/player/runs.svelte.ts";
+import { type Lane, rootOf } from "#web/watch/player/lane.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 let { lane, query }: { readonly lane: Lane; readonly query: URLSearchParams } = $props();

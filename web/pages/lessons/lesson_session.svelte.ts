@@ -29,7 +29,7 @@ import type { Cluster } from "#workers/browser/cluster.ts";
 import { offerLessonCommands } from "#web/watch/drawers/terminal/lesson_commands.ts";
 import { onPageAction } from "#web/app/page_actions.ts";
 import type { Session } from "#web/watch/session.svelte.ts";
-import type { StageOwner } from "#web/watch/player/runs.svelte.ts";
+import type { StageOwner } from "#web/watch/player/lane.ts";
 import { isLessonCommand } from "./command_kinds.ts";
 import { CommandPlayer, type CommandResult } from "./command_player.ts";
 import { FilmPlayer } from "./film_player.svelte.ts";

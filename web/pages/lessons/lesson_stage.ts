@@ -19,7 +19,7 @@ import type { Cluster } from "#workers/browser/cluster.ts";
 import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 import { accountOf, type RecordedRun as AccountedRun } from "#web/watch/account/feed.ts";
 import type { Session } from "#web/watch/session.svelte.ts";
-import type { Lane, StageOwner } from "#web/watch/player/runs.svelte.ts";
+import type { Lane, StageOwner } from "#web/watch/player/lane.ts";
 import type { StageHandle } from "#web/watch/stage/stage.svelte.ts";
 
 interface StageSettings {

@@ -6,11 +6,15 @@ import { hashOf } from "#web/app/router.ts";
 import type { Session } from "#web/watch/session.svelte.ts";
 
 export async function loadRunLink(query: URLSearchParams, session: Session): Promise<(scope: Scope) => void> {
+  const acquireStage = (signal: AbortSignal) => {
+    session.lastRun.start();
+    return session.stage.acquireForLink(signal, hashOf("run", query));
+  };
   const name = query.get("g");
   if (name !== null) {
     const { openRule } = await import("../gallery/open_rule.svelte.ts");
     return (scope) => {
-      const isKnown = openRule(session, session.stage.acquire(scope.signal), name);
+      const isKnown = openRule(session, acquireStage(scope.signal), name);
       if (!isKnown) scope.replace(hashOf("gallery", undefined, [name]));
     };
   }
@@ -30,7 +34,7 @@ export async function loadRunLink(query: URLSearchParams, session: Session): Pro
   const stageRun = await loadRun(await readRunQuery(query));
   return ({ signal }) => {
     const { inspectorOpen } = session.panels;
-    const stage = session.stage.acquire(signal);
+    const stage = acquireStage(signal);
     // This is still the playground, so its inspector stays open.
     session.panels.inspectorOpen = inspectorOpen;
     const lane = stageRun(session, stage);

@@ -6,7 +6,7 @@ import type { Account } from "#core/cluster/account/account.ts";
 import { type Chapter, chapterAt, chaptersOf } from "#core/cluster/account/chapters.ts";
 import type { Section } from "#core/cluster/account/lines.ts";
 import { memberNameOf } from "#core/cluster/frame/reading.ts";
-import { rootOf } from "../player/runs.svelte.ts";
+import { rootOf } from "../player/lane.ts";
 import type { Session } from "../session.svelte.ts";
 import { accountOf, sectionsAhead } from "./feed.ts";
 import { phrasing } from "./phrasing.ts";

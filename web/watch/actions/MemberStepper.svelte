@@ -5,7 +5,7 @@ import { currentMembers } from "#core/cluster/frame/reading.ts";
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
 import { memberToRemove, type Resize, resize } from "./resize.ts";
 import { bySite, ONE_SITE } from "#core/cluster/sites/sites.ts";
-import type { Lane } from "../player/runs.svelte.ts";
+import type { Lane } from "../player/lane.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import Icon from "#web/kit/Icon.svelte";

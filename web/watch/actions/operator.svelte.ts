@@ -13,8 +13,8 @@ import type { KeyClient } from "../clients/key_client.svelte.ts";
 import { demandMember, isUp, leaderOf, timingOf } from "#core/cluster/frame/reading.ts";
 import type { Player } from "../player/player.svelte.ts";
 import { droppedFrom, lastActionIn } from "#workers/browser/event_log.ts";
-import { branchBefore, type Repeat } from "./undo.ts";
-import { type Lane, rootOf } from "../player/runs.svelte.ts";
+import { type Repeat, takeBack } from "./undo.ts";
+import { type Lane, rootOf } from "../player/lane.ts";
 import type { Page } from "#web/app/page.svelte.ts";
 import { abortable } from "#web/kit/abortable.ts";
 
@@ -69,7 +69,9 @@ export class Operator {
     const action = lastActionIn(archive);
     if (action !== null) return { lane, action };
     const isWhole = droppedFrom(archive).untilMs === undefined;
-    return isWhole && rootOf(lane) === this.#replacement ? { lane, action: "startOver" } : null;
+    const isUntouched = isWhole && rootOf(lane) === this.#replacement &&
+      !this.#player.runs.hasWorkSinceStartOver;
+    return isUntouched ? { lane, action: "startOver" } : null;
   }
 
   newPressId(): number {
@@ -259,12 +261,12 @@ export class Operator {
       return last;
     }
     const wasPlaying = player.isMeantToPlay;
-    const missing = await this.#try(() => branchBefore(action, player));
+    const missing = await this.#try(() => takeBack(action, player));
     // These wait for their responses, which "What happened" reports.
     for (const { pressId, repeat } of this.#repeats) {
       if (missing.includes(pressId)) repeat().catch(() => {});
     }
-    if (wasPlaying) player.resume();
+    if (wasPlaying && !player.isPast) player.resume();
     return last;
   }
 

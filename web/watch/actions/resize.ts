@@ -7,7 +7,7 @@ import { currentMembers, isUp, leaderOf, workingLeader } from "#core/cluster/fra
 import { isAbortError } from "#web/kit/abortable.ts";
 import type { Strings } from "#web/text/en.ts";
 import { refusalOf } from "../account/words.ts";
-import { rootOf } from "../player/runs.svelte.ts";
+import { rootOf } from "../player/lane.ts";
 import type { Session } from "../session.svelte.ts";
 import { type ActionRow, clusterActions } from "./action_table.ts";
 import { memberActions } from "./member_actions.ts";

@@ -93,7 +93,11 @@ export class Load {
     let dueMs = this.#session.now() + (pauseMs * (this.#counter++ % 8)) / 8;
     let turn = this.#counter;
     while (epoch === this.#epoch) {
-      if (this.#session.newest.clock.paused || this.#session.now() < dueMs) {
+      if (this.#session.newest.clock.paused) {
+        await this.#nextFrame();
+        continue;
+      }
+      if (this.#session.now() < dueMs) {
         await new Promise((resolve) => setTimeout(resolve, CLOCK_POLL_MS));
         continue;
       }
@@ -103,6 +107,11 @@ export class Load {
       else this.refused += 1;
       dueMs = Math.max(askedMs + pauseMs, this.#session.now() + (succeeded ? 0 : RETRY_DELAY_MS));
     }
+  }
+
+  #nextFrame(): Promise<unknown> {
+    const { promise, resolve } = Promise.withResolvers();
+    return promise.finally(this.#session.player.subscribe(resolve));
   }
 
   async #once(name: string, turn: number): Promise<boolean> {

@@ -4,7 +4,7 @@
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { leaderOf, workingLeader } from "#core/cluster/frame/reading.ts";
 import { remember } from "#web/app/settings.svelte.ts";
-import type { Lane } from "../player/runs.svelte.ts";
+import type { Lane } from "../player/lane.ts";
 
 /** Real seconds without input after which the page performs the crash itself. */
 export const COUNTDOWN_SECONDS = 20;

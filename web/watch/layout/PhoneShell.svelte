@@ -41,7 +41,7 @@ const {
   ChapterBar,
   EventTrack,
   Headline,
-  LastRunOffer,
+  OtherRuns,
   LazyPanel,
   LogMatrix,
   MemberStepper,
@@ -138,7 +138,7 @@ const primary = $derived.by(() => {
     {#if tab === "lesson"}
       <Boundary>{@render lesson?.()}</Boundary>
     {:else if isWatching}
-      <LastRunOffer />
+      <OtherRuns />
       {#if session.story}<StoryStep story={session.story} />
       {:else if panels.reportOpen}<Lazy load={() => import("../intro/ReplayReport.svelte")}>
           {#snippet children(ReplayReport)}<ReplayReport />{/snippet}

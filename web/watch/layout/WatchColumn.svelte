@@ -10,7 +10,7 @@ import IconButton from "#web/kit/IconButton.svelte";
 import Tabs from "#web/kit/Tabs.svelte";
 import Inspector from "../inspector/Inspector.svelte";
 import { accountOf } from "../account/feed.ts";
-import LastRunOffer from "../share/LastRunOffer.svelte";
+import OtherRuns from "../share/OtherRuns.svelte";
 import OpenedRun from "../share/OpenedRun.svelte";
 import StoryStep from "../story/StoryStep.svelte";
 import EtcdLinks from "./EtcdLinks.svelte";
@@ -73,7 +73,7 @@ const isRecording = $derived(
       <div class="inset vstack gap-4 mt-4 mb-4">
         {#if isRecording}<p class="small-label">{page.text.runs.inRecording}</p>{/if}
         <OpenedRun />
-        <LastRunOffer />
+        <OtherRuns />
       </div>
       {#if !session.stage.overlay.hidesQuorum}<WhatHappened />{/if}
       {#if source}{@render source.footnote()}{:else if !page.settings.allControls && !session.story}<EtcdLinks />{/if}

@@ -9,7 +9,7 @@ import Drawer from "../drawers/Drawer.svelte";
 import DrawerTabs from "../drawers/DrawerTabs.svelte";
 import EventTrack from "../player/EventTrack.svelte";
 import Headline from "../headline/Headline.svelte";
-import LastRunOffer from "../share/LastRunOffer.svelte";
+import OtherRuns from "../share/OtherRuns.svelte";
 import LazyPanel from "../inspector/LazyPanel.svelte";
 import LogMatrix from "../log/LogMatrix.svelte";
 import MemberStepper from "../actions/MemberStepper.svelte";
@@ -33,7 +33,7 @@ export default {
   DrawerTabs,
   EventTrack,
   Headline,
-  LastRunOffer,
+  OtherRuns,
   LazyPanel,
   LogMatrix,
   MemberStepper,

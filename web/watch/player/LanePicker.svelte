@@ -1,6 +1,6 @@
 <script lang="ts">
 // The list of runs, with the one on the stage and the one beside it.
-import { openParentOf } from "./runs.svelte.ts";
+import { openParentOf } from "./lane.ts";
 import { NoCluster } from "./shown_cluster.ts";
 import { getPlayer } from "../session.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";

@@ -2,7 +2,7 @@
 // Says so when Undo, a branch or a simulated fault has left the saved cluster, and offers the way back.
 import { getPage } from "#web/app/page.svelte.ts";
 import { getPlayer } from "../session.svelte.ts";
-import { rootOf } from "./runs.svelte.ts";
+import { rootOf } from "./lane.ts";
 
 const page = getPage();
 const player = getPlayer();

@@ -13,7 +13,8 @@ import type { Cluster, PastSpan } from "#workers/browser/cluster.ts";
 import { timingOf } from "#core/cluster/frame/reading.ts";
 import { type AskedRequest, AutoPace, calmScale } from "./auto_pace.ts";
 import { Playhead } from "./playhead.svelte.ts";
-import { frameOf, type Lane, laneAt, rootOf, Runs } from "./runs.svelte.ts";
+import { frameOf, type Lane, laneAt, rootOf } from "./lane.ts";
+import { type BranchPoint, Runs } from "./runs.svelte.ts";
 import { silenceEndMs } from "./silences.ts";
 import { steering } from "./steering.ts";
 import { changesSince } from "./steps.ts";
@@ -229,16 +230,19 @@ export class Player {
   /**
    * Begins a branch, by default at the playhead. It plays unless the visitor has paused.
    * @param isExact the branch begins at this very moment, even if live members are past it, and is paused.
-   * @param from its state, if it begins between two actions of that moment.
    */
-  async branch(whenMs = this.now(), isExact = false, from?: SimRun): Promise<void> {
-    const { cluster } = this.lane, { members } = this.frame;
+  async branch(
+    whenMs = this.now(),
+    isExact = false,
+    undo: Pick<BranchPoint, "from" | "undoes"> = {},
+  ): Promise<void> {
+    const { lane: { cluster }, frame: { members }, pastMs } = this;
     const isPaused = () => isExact || !this.isMeantToPlay;
     const atMs = isExact ? whenMs : Math.min(whenMs, cluster.span?.toMs ?? whenMs);
     this.#takeControl();
     if (this.#playhead.isMoving) this.#playhead.seek(whenMs).catch(() => {});
     const done: Promise<void> = this.whileStill(() =>
-      this.runs.branch({ atMs, members, isExact, from, isPaused })
+      this.runs.branch({ atMs, members, isExact, pastMs, ...undo, isPaused })
     )
       .finally(() => {
         if (this.#pendingBranch?.done === done) this.#pendingBranch = null;

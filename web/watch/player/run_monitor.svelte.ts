@@ -7,7 +7,7 @@ import { type ClusterEvent, lastNumberAt } from "#core/cluster/events.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { EventDescriber, isNotable } from "#core/cluster/sentences/event_describer.ts";
 import type { Description } from "#core/cluster/sentences/sentences.ts";
-import type { Lane } from "./runs.svelte.ts";
+import type { Lane } from "./lane.ts";
 import type { Page } from "#web/app/page.svelte.ts";
 import { Failure, type Reason } from "#core/base/reason.ts";
 import { isDamage } from "#core/cluster/violation.ts";

@@ -1,42 +1,14 @@
 // The runs of one page: the live cluster, branches of it, and runs opened from links. One of them is on the
-// stage, and another may be shown beside it.
+// stage, and another may be shown beside it. visitor_work.ts says which may be closed.
 
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { Cluster, FirstDisks } from "#workers/browser/cluster.ts";
 import { abortable } from "#web/kit/abortable.ts";
+import { type Lane, laneAt, openParentOf, OWN_ADDRESS, rootOf, type StageOwner } from "./lane.ts";
 import { type Divergence, divergenceOf } from "./time_events.ts";
-
-/**
- * The owner of a cluster that the page did not start itself: a lesson. It replaces and branches its cluster.
- */
-export interface StageOwner {
-  /** Called when the visitor asks for another cluster in its place. */
-  startOver(plan: ClusterPlan): void;
-  /**
-   * Makes a cluster for a branch.
-   * @param run the state at the moment where the branch leaves `parent`.
-   */
-  carry(run: SimRun, parent: Cluster): Cluster;
-}
-
-/**
- * One run. A live cluster that starts over gets a new lane, so that data stored by lane never belongs to
- * another run.
- */
-export interface Lane {
-  readonly id: number;
-  /** Its name in `flotilla.run()`: "A", "B", "C" … The page numbers its runs, because sites have letters. */
-  readonly letter: string;
-  readonly cluster: Cluster;
-  readonly stageOwner: StageOwner | null;
-  /** The lane it branched from, and when; null for a lane that is not a branch. */
-  readonly parent: Lane | null;
-  readonly branchedAtMs: number;
-  /** Where its own record begins: near `branchedAtMs`, on one of the simulator's whole milliseconds. */
-  readonly startMs: number;
-}
+import { holdsWork, pressesOf, slotOf, surplusLane } from "./visitor_work.ts";
 
 export interface BranchPoint extends Pick<ClusterFrame, "members"> {
   readonly atMs: number;
@@ -44,6 +16,10 @@ export interface BranchPoint extends Pick<ClusterFrame, "members"> {
   readonly isExact: boolean;
   /** The state to begin with, if the moment alone does not say it. */
   readonly from?: SimRun | undefined;
+  /** The playhead of the run on the stage. */
+  readonly pastMs: number | null;
+  /** The press that the branch takes back, if it is an undo. */
+  readonly undoes?: number | undefined;
   /** Asked when the branch is ready, since the visitor can pause meanwhile. */
   isPaused(): boolean;
 }
@@ -56,12 +32,6 @@ interface FormerRuns {
   readonly shown: Lane;
   readonly signal: AbortSignal;
 }
-
-/**
- * Beyond this many lanes, the oldest is closed, preferably one without branches. The first lane stays.
- * A closed lane remains the `parent` of its branches, because it holds their past.
- */
-const LANE_COUNT_MAX = 6;
 
 export class Runs {
   lanes: readonly Lane[] = $state.raw([]);
@@ -77,6 +47,11 @@ export class Runs {
   /** Aborted when the stage gets a new owner, which cancels pending branches. */
   signal: AbortSignal = new AbortController().signal;
 
+  /** The presses that the visitor has taken back, and has not returned to since. */
+  readonly undone = new Set<number>();
+  /** Called when a run with the visitor's work has been closed to make room. */
+  onEvict: (lane: Lane) => void = () => {};
+
   /** Paused runs of a page that the visitor may return to. */
   #parked: readonly Lane[] = [];
   /** The runs that starting over has replaced. They wait, paused, for as long as that can be undone. */
@@ -86,7 +61,7 @@ export class Runs {
   #generation = new AbortController();
 
   constructor(cluster: Cluster, onEnter: (lane: Lane) => void) {
-    this.lane = this.#add(cluster);
+    this.lane = this.#add(cluster, { address: OWN_ADDRESS });
     this.#onEnter = onEnter;
   }
 
@@ -108,7 +83,8 @@ export class Runs {
   }
 
   /** Branches from the run on the stage. The branch takes the stage. */
-  async branch({ atMs, members, isExact, from, isPaused }: BranchPoint): Promise<void> {
+  async branch({ atMs, members, isExact, from, pastMs, undoes, isPaused }: BranchPoint): Promise<void> {
+    const left = undoes === undefined ? { lane: this.lane, pastMs } : this.lane.left;
     const parent = laneAt(this.lane, atMs);
     const { scale } = this.lane.cluster.frame.clock;
     // Do not await the import first, or a running cluster would move past `atMs` in the meantime.
@@ -128,24 +104,37 @@ export class Runs {
       new SimulatedCluster((listener) => run.branch(listener), before, members);
     cluster.speed(scale);
     if (pauses) cluster.pauseClock();
-    this.#enter(this.#add(cluster, { stageOwner: parent.stageOwner, parent, branchedAtMs: atMs, startMs }));
+    if (undoes !== undefined) this.undone.add(undoes);
+    const { stageOwner, address } = parent;
+    this.#enter(this.#add(cluster, { stageOwner, address, parent, left, branchedAtMs: atMs, startMs }));
   }
 
   /** Opens a scripted continuation of the current moment as a branch, ready to play. */
-  async openFuture(run: SimRun, { members, clock: { scale } }: ClusterFrame): Promise<void> {
+  async openFuture(run: SimRun, { members, past, clock: { scale } }: ClusterFrame): Promise<void> {
     const parent = laneAt(this.lane, run.nowMs);
     const { SimulatedCluster, inheritedEvents } = await abortable(import("./run_modules.ts"), this.signal);
     this.lane.cluster.pauseClock();
     const before = inheritedEvents(run, parent.cluster, run.nowMs);
     const cluster = new SimulatedCluster((listener) => run.copy(listener), before, members);
     cluster.speed(scale);
-    this.#enter(this.#add(cluster, { parent, branchedAtMs: run.nowMs, startMs: run.nowMs }));
+    const left = { lane: this.lane, pastMs: past?.atMs ?? null };
+    const place = { address: parent.address, parent, left, branchedAtMs: run.nowMs, startMs: run.nowMs };
+    this.#enter(this.#add(cluster, place));
   }
 
   /** Puts another run on the stage and pauses the previous one. */
   show(lane: Lane): void {
     this.lane.cluster.pauseClock();
+    for (const press of pressesOf(lane)) this.undone.delete(press);
     this.#enter(lane);
+  }
+
+  /** Takes back a branch's only action: the run that was left returns, and the branch goes. */
+  returnTo(left: Lane, undonePress: number): void {
+    const branch = this.lane;
+    this.undone.add(undonePress);
+    this.show(left);
+    this.drop(branch);
   }
 
   /**
@@ -160,9 +149,9 @@ export class Runs {
     return next;
   }
 
-  /** Closes a run that is no longer needed, unless it is on the stage or has branches. */
+  /** Closes a run that is no longer needed, unless it is on the stage, has branches or holds the visitor's work. */
   drop(gone: Lane): void {
-    const isNeeded = gone === this.lane || gone.id === 0 ||
+    const isNeeded = gone === this.lane || gone.id === 0 || holdsWork(gone, this) ||
       this.lanes.some((lane) => openParentOf(lane, this.lanes) === gone);
     if (isNeeded || !this.lanes.includes(gone)) return;
     if (this.beside === gone) this.beside = null;
@@ -182,13 +171,12 @@ export class Runs {
     this.lanes = [...this.lanes, ...this.#parked];
     this.#parked = [];
     this.show(lane);
-    this.#evict(lane);
   }
 
   /** Puts a cluster on the stage, on a new lane. Pages call `StageHandle.open` instead. */
-  open(cluster: Cluster, stageOwner: StageOwner | null): Lane {
+  open(cluster: Cluster, holder: Pick<Lane, "stageOwner" | "address">): Lane {
     this.lane.cluster.pauseClock();
-    const lane = this.#add(cluster, { stageOwner });
+    const lane = this.#add(cluster, holder);
     this.#enter(lane);
     return lane;
   }
@@ -199,21 +187,15 @@ export class Runs {
     const former = isOwnBranch ? [] : this.#former?.others ?? [];
     const id = Math.max(-1, ...[...this.lanes, ...this.#parked, ...former].map(({ id }) => id)) + 1;
     const letter = String.fromCharCode(65 + id % 26);
-    const lane = { id, letter, cluster, stageOwner: null, parent: null, branchedAtMs: 0, startMs: 0, ...of };
+    const unbranched = { parent: null, left: null, branchedAtMs: 0, startMs: 0 };
+    const lane = { id, letter, cluster, stageOwner: null, address: null, ...unbranched, ...of };
     this.lanes = [...this.lanes, lane];
-    this.#evict(lane);
     return lane;
   }
 
-  /** @param next is about to take the stage. */
-  #evict(next: Lane): void {
-    const hasBranches = (lane: Lane) => this.lanes.some((other) => openParentOf(other, this.lanes) === lane);
-    while (this.lanes.length > LANE_COUNT_MAX) {
-      const hidden = this.lanes.filter((lane) =>
-        lane.id !== 0 && ![next, this.lane, this.beside].includes(lane)
-      );
-      const gone = hidden.find((lane) => !hasBranches(lane)) ?? hidden.find(({ parent }) => parent !== null);
-      if (gone === undefined) return;
+  #evict(): void {
+    for (let gone = surplusLane(this); gone !== null; gone = surplusLane(this)) {
+      if (holdsWork(gone, this)) this.onEvict(gone);
       this.lanes = this.lanes.filter((lane) => lane !== gone);
       gone.cluster.close();
     }
@@ -222,15 +204,19 @@ export class Runs {
   #enter(lane: Lane): void {
     this.lane = lane;
     if (this.beside === lane) this.beside = null;
+    this.#evict();
     this.findDivergence();
     this.#onEnter(lane);
   }
 
-  /** Replaces the page's own cluster, which gets a new lane. All other lanes go with the old one. */
+  /**
+   * Replaces the page's own cluster, which gets a new lane. The other lanes go with the old one, apart from
+   * links that are not on the stage.
+   */
   async startOver(plan: ClusterPlan, disks?: FirstDisks): Promise<void> {
     const { lane: shown, signal } = this;
     const { cluster } = this.lanes[0]!;
-    const others = this.lanes.slice(1);
+    const others = this.#lanesToReplace;
     this.#removeLanes(others);
     try {
       await cluster.startOver(plan, disks);
@@ -245,14 +231,27 @@ export class Runs {
     this.onRenew(cluster);
   }
 
+  get #lanesToReplace(): readonly Lane[] {
+    return this.lanes.slice(1).filter((lane) =>
+      slotOf(lane) !== "link" || rootOf(lane) === rootOf(this.lane)
+    );
+  }
+
   get canTakeBack(): boolean {
     return this.lanes[0]!.cluster.canTakeBack ?? false;
+  }
+
+  /** Whether `takeBack` would close a run in which the visitor has worked since. */
+  get hasWorkSinceStartOver(): boolean {
+    return [this.lanes[0]!, ...this.#lanesToReplace].some((lane) =>
+      pressesOf(lane).some((press) => !this.undone.has(press))
+    );
   }
 
   /** Undoes `startOver`: the old cluster and its lanes return, with all their chapters. */
   async takeBack(): Promise<void> {
     const { cluster } = this.lanes[0]!;
-    this.#closeLanes(this.lanes.slice(1));
+    this.#closeLanes(this.#lanesToReplace);
     await cluster.takeBack?.();
     const former = this.#former;
     this.#former = null;
@@ -270,9 +269,9 @@ export class Runs {
   }
 
   #bringBack({ own, others, shown, signal }: FormerRuns): void {
-    // A run that a page has opened ends with that page's hold on the stage.
+    // Outside Watch, a run that a page has opened ends with that page's hold on the stage.
     const kept = others.filter((lane) =>
-      rootOf(lane).id === 0 ? rootOf(lane) === own : signal === this.signal
+      rootOf(lane).id === 0 ? rootOf(lane) === own : lane.address !== null || signal === this.signal
     );
     for (const lane of others) if (!kept.includes(lane)) lane.cluster.close();
     this.lanes = [...this.lanes, ...kept];
@@ -299,23 +298,4 @@ export class Runs {
     this.beside = null;
     if (gone.includes(this.lane)) this.#enter(this.lanes[0]!);
   }
-}
-
-/** The run that a lane originally branched from. */
-export function rootOf(lane: Lane): Lane {
-  return lane.parent === null ? lane : rootOf(lane.parent);
-}
-
-/** The nearest run that a lane descends from, among those that are still open. */
-export function openParentOf({ parent }: Lane, open: readonly Lane[]): Lane | null {
-  return parent === null || open.includes(parent) ? parent : openParentOf(parent, open);
-}
-
-/** The lane that has recorded a moment: a branch has no record of the time before it began. */
-export function laneAt(lane: Lane, ms: number): Lane {
-  return lane.parent !== null && ms < lane.startMs ? laneAt(lane.parent, ms) : lane;
-}
-
-export async function frameOf(lane: Lane, ms: number): Promise<ClusterFrame> {
-  return await laneAt(lane, ms).cluster.frameAt(ms);
 }

@@ -19,6 +19,17 @@ export const runsEn = {
   backToOwn: "Back to your cluster",
   lastRun: {
     open: "Open your last run",
+    openOnThisLink: "Open your last run on this link",
+    openOnALink: "Open your work on a link",
+    backTo: (number: number) => `Back to run ${number}`,
+    backOnThisLink: "Back to your last run on this link",
+    backOnALink: "Back to your work on a link",
+    moreActions: (count: number) =>
+      `It has ${count === 1 ? "an action" : `${count} actions`} that this run lacks.`,
+    lostAtReload: "A reload loses it.",
+    closedByNext: "Six runs are open, so another branch or link closes it.",
+    willClose: (number: number) => `Six runs are open, so another branch or link closes run ${number}.`,
+    closed: (number: number) => `Run ${number} was closed, because only six runs stay open.`,
     lacksEnd: "It grew too long, so its end was not kept.",
     wasNotKept: {
       tooLong: "Your last run was too long to keep.",

@@ -15,6 +15,16 @@ export const runsZh: typeof runsEn = {
   backToOwn: "回到你的集群",
   lastRun: {
     open: "打开上一次的运行",
+    openOnThisLink: "打开你上次在这个链接里的运行",
+    openOnALink: "打开你在某个链接里的运行",
+    backTo: (number) => `回到运行 ${number}`,
+    backOnThisLink: "回到你刚才在这个链接里的运行",
+    backOnALink: "回到你在某个链接里的运行",
+    moreActions: (count) => `其中有 ${count} 个操作不在当前运行里。`,
+    lostAtReload: "刷新页面会丢失它。",
+    closedByNext: "已有六个运行，再开分支或链接就会关闭它。",
+    willClose: (number) => `已有六个运行，再开分支或链接就会关闭运行 ${number}。`,
+    closed: (number) => `最多保留六个运行，运行 ${number} 已关闭。`,
     lacksEnd: "它太长了，结尾部分没有保留。",
     wasNotKept: {
       tooLong: "上一次的运行太长，没有保留。",

@@ -4,7 +4,7 @@ import type { Cluster, PastSpan } from "#workers/browser/cluster.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { ShownCluster } from "./shown_cluster.ts";
 import type { Player } from "./player.svelte.ts";
-import { frameOf, type Lane } from "./runs.svelte.ts";
+import { frameOf, type Lane } from "./lane.ts";
 import { Failure } from "#core/base/reason.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
 

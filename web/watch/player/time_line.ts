@@ -8,7 +8,7 @@ import { type ClusterLinks, isLinkAction, linksAfter } from "#core/cluster/actio
 import { HEALTHY_LINK, linkState } from "#core/cluster/network/links.ts";
 import { linkDelaysOf } from "#core/cluster/plan.ts";
 import type { ConfState } from "#core/member/raft/types.ts";
-import { type Lane, rootOf } from "./runs.svelte.ts";
+import { type Lane, rootOf } from "./lane.ts";
 import { isVisible } from "./steps.ts";
 
 const STEPS_MAX = 20_000;

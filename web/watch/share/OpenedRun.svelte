@@ -1,7 +1,7 @@
 <script lang="ts">
 // For a run from a link, a file or a scenario: play its past, or leave it.
 import { getPage } from "#web/app/page.svelte.ts";
-import { rootOf } from "../player/runs.svelte.ts";
+import { rootOf } from "../player/lane.ts";
 import { getSession } from "../session.svelte.ts";
 
 /** `isBrief`: without the way back. */

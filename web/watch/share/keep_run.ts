@@ -1,17 +1,15 @@
 // Serialises a run in the format that the Share button uses, and stores it in the browser for the next visit. The
 // cluster keeps running meanwhile. A `Lane` is one run in the player: its cluster and its history.
 
-import { runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { type StoredRun, storeLastRun } from "#workers/browser/last_run_store.ts";
-import type { Lane } from "../player/runs.svelte.ts";
+import { keptText, type RunText, simulatedPart } from "#workers/browser/run_text.ts";
+import { type Lane, rootOf } from "../player/lane.ts";
+import type { RunSlot } from "../player/visitor_work.ts";
 import { hasWrittenTooMuch } from "./offer.ts";
-import { laneFile } from "./shared_run.ts";
-
-/** About two minutes of five members at full speed, or hours on "auto". A replay of more would hold up the page. */
-const MESSAGE_COUNT_MAX = 20_000;
-const TEXT_LENGTH_MAX = 4_000_000;
+import { liveSourceOf } from "./shared_run.ts";
 
 export interface KeepOptions {
+  readonly slot: RunSlot;
   /** The time of the latest change, which the file must include. */
   readonly changedMs: number;
   /** What was stored of this run before. It stays if the run has grown too long. */
@@ -39,7 +37,8 @@ export async function keepRun(
   const run: StoredRun = serialised === "tooLong" || serialised === "incomplete"
     ? { fileText: options.earlierText, limit: "tooLong" }
     : { fileText: serialised.text, limit: null };
-  const isStored = await storeLastRun(run);
+  const address = options.slot === "link" && { address: lane.address! };
+  const isStored = await storeLastRun(options.slot, { ...run, ...address });
   return isStored ? run : { fileText: null, limit: "noRoom" };
 }
 
@@ -47,20 +46,16 @@ export async function keepRun(
 async function serialise(
   lane: Lane,
   { atMs, isExact }: { readonly atMs: number; readonly isExact: boolean },
-): Promise<{ readonly text: string } | "tooLong" | "incomplete"> {
-  if (hasWrittenTooMuch(lane.cluster.frame)) return "tooLong";
-  let isTooLong = false;
-  // `laneFile` calls this as it records, and stops on false. A recording has one delay for each message.
-  const fits = async ({ delays }: { readonly delays: readonly unknown[] }) => {
-    // Lets the page draw between two slices of the recording.
-    await new Promise((resolve) => setTimeout(resolve, 0));
-    isTooLong = delays.length > MESSAGE_COUNT_MAX;
-    return !isTooLong;
-  };
-  const copyOfRun = await lane.cluster.branchAt(atMs, isExact);
-  const { file, isWhole } = await laneFile(lane, copyOfRun, fits);
-  if (isTooLong) return "tooLong";
-  if (!isWhole) return "incomplete";
-  const text = runFileToText(file);
-  return text.length > TEXT_LENGTH_MAX ? "tooLong" : { text };
+): Promise<RunText> {
+  const { cluster } = lane, root = rootOf(lane).cluster;
+  if (hasWrittenTooMuch(cluster.frame)) return "tooLong";
+  if (cluster.textUntil) return await cluster.textUntil(atMs, isExact);
+  const file = simulatedPart(await cluster.branchAt(atMs), cluster.archive);
+  if (root.textOfBranch) return await root.textOfBranch(file);
+  // A run that goes on where an opened recording ends needs no new recording.
+  const live = root.recording;
+  const continues = live !== undefined && live.recording.endMs === file.from?.queue.nowMs;
+  return await (continues
+    ? keptText({ ...file, live }, null)
+    : keptText(file, await liveSourceOf(lane, file)));
 }

@@ -1,7 +1,7 @@
 // What the visitor did on a lane and on those that it branched from.
 
 import { electionsIn, type Recording, recordingOf } from "#core/teaching/run/mod.ts";
-import type { Lane } from "../player/runs.svelte.ts";
+import type { Lane } from "../player/lane.ts";
 
 /** @param untilMs null for the present. */
 export async function laneRecording(lane: Lane, untilMs: number | null): Promise<Recording> {

@@ -1,12 +1,13 @@
-// Stores the shown run for the next visit, and loads the one from the previous visit. A page cannot store anything
-// while it unloads, so the run is stored soon after each change of its account (the list "What happened").
+// Stores the visitor's own run and their latest work on a link for the next visit, and loads those of the previous
+// visit. A page cannot store anything while it unloads, so a run is stored soon after each change of its account
+// (the list "What happened"), and at once when the tab is hidden.
 
 import { reasonOf } from "#core/base/reason.ts";
 import type { Account } from "#core/cluster/account/account.ts";
 import type { KeepLimit, StoredRun } from "#workers/browser/last_run_store.ts";
-import type { Page } from "#web/app/page.svelte.ts";
-import type { Player } from "../player/player.svelte.ts";
-import type { Lane } from "../player/runs.svelte.ts";
+import type { Lane } from "../player/lane.ts";
+import type { Runs } from "../player/runs.svelte.ts";
+import { replacesStored, type RunSlot, slotOf } from "../player/visitor_work.ts";
 
 /** Real milliseconds between two looks at the run. */
 const DELAY_MS = 200;
@@ -29,57 +30,110 @@ interface KeptRun extends StoredRun {
   readonly actionId: number;
 }
 
+type BySlot<T> = Readonly<Record<RunSlot, T | null>>;
+
+const SLOTS = ["own", "link"] as const;
+const NONE = { own: null, link: null };
+
 export class LastRun {
-  /** The run of the previous visit. */
-  earlier: StoredRun | null = $state.raw(null);
-  #kept: KeptRun | null = $state.raw(null);
+  /** The runs of the previous visit. */
+  earlier: BySlot<StoredRun> = $state.raw(NONE);
+  /** The lanes on which the visitor has opened those. */
+  reopened: BySlot<Lane> = $state.raw(NONE);
+  /** The runs that a reload is to find. They are stored even if they have left the stage by then. */
+  #chosen: BySlot<Lane> = $state.raw(NONE);
+  #kept: BySlot<KeptRun> = $state.raw(NONE);
+  /** Null until `start`. An embed never starts, and so stores nothing. */
+  #loading: Promise<void> | null = null;
   /** Recordings in a row that were incomplete. */
   #incompleteCount = 0;
-  #isSavePending = false;
+  #timer: ReturnType<typeof setTimeout> | null = null;
+  #isSaving = false;
   /** Saves in a row that threw. */
   #failureCount = $state(0);
   #restEndMs = 0;
   /** The last action at the previous look. */
-  #seenActionId = 0;
-  readonly #player: Player;
-  readonly #page: Page;
+  readonly #seenActionIds = { own: 0, link: 0 };
+  readonly #runs: Runs;
 
-  constructor(player: Player, page: Page) {
-    this.#player = player;
-    this.#page = page;
+  constructor(runs: Runs) {
+    this.#runs = runs;
   }
 
   /** Why the shown run is not stored in full; null if nothing prevents that. */
   get limit(): KeepLimit | "failed" | null {
     if (this.#failureCount >= ATTEMPT_COUNT_MAX) return "failed";
-    return this.#keptOf(this.#player.lane)?.limit ?? null;
+    return this.#keptOf(this.#runs.lane)?.limit ?? null;
   }
 
   /** Whether a reload would find the shown run as it is now, as far as it can be kept. */
   isUpToDate(account: Account): boolean {
-    const kept = this.#keptOf(this.#player.lane);
-    return kept !== null && kept.version === versionOf(account);
+    return this.#keptOf(this.#runs.lane)?.version === versionOf(account);
   }
 
-  #keptOf(lane: Lane): KeptRun | null {
-    return this.#kept?.lane === lane ? this.#kept : null;
+  survivesReload(lane: Lane): boolean {
+    const slot = slotOf(lane);
+    if (slot === null) return false;
+    const stored = this.#chosen[slot] ?? this.reopened[slot];
+    return stored === lane && !this.#keptOf(lane)?.limit;
   }
 
-  async load(): Promise<void> {
-    // If the download fails, the earlier run is not offered, and nothing else is affected.
-    const store = await import("#workers/browser/last_run_store.ts").catch(() => null);
-    this.earlier = await store?.loadLastRun() ?? null;
+  /** Whether a run of this visit takes the place of the earlier one. */
+  isReplaced(slot: RunSlot): boolean {
+    return this.#chosen[slot] !== null;
+  }
+
+  /** Loads the earlier runs, and stores from then on. */
+  start(): void {
+    if (this.#loading !== null) return;
+    this.#loading = this.#load();
+    document.addEventListener("visibilitychange", () => document.hidden && this.#look());
   }
 
   /** Call this whenever the running cluster has a new frame. */
   saveSoon(): void {
-    if (this.#isSavePending || !this.#isOwnPlayground) return;
-    this.#isSavePending = true;
-    setTimeout(async () => {
-      const next = await this.#save().catch((error) => this.#noteFailure(error));
-      this.#isSavePending = false;
-      if (next === "lookAgain") this.saveSoon();
-    }, this.limit === "failed" ? RETRY_MS : DELAY_MS);
+    this.#chooseShown();
+    if (SLOTS.some((slot) => this.#chosen[slot] !== null)) this.#lookLater();
+  }
+
+  async #load(): Promise<void> {
+    // If the download fails, the earlier runs are not offered, and nothing else is affected.
+    const store = await import("#workers/browser/last_run_store.ts").catch(() => null);
+    if (store === null) return;
+    const [own, link] = await Promise.all([store.loadLastRun("own"), store.loadLastRun("link")]);
+    this.earlier = { own, link };
+  }
+
+  #chooseShown(): void {
+    const { lane, lanes } = this.#runs;
+    const slot = slotOf(lane);
+    if (slot === null || this.#loading === null || this.#chosen[slot] === lane) return;
+    // Of several tabs, only the one with the live cluster, whose disks are in the browser, stores its own run.
+    if (slot === "own" && lanes[0]!.cluster.kind !== "live") return;
+    if (replacesStored(this.#chosen[slot], this.#runs)) this.#chosen = { ...this.#chosen, [slot]: lane };
+  }
+
+  #keptOf(lane: Lane): KeptRun | null {
+    return SLOTS.map((slot) => this.#kept[slot]).find((kept) => kept?.lane === lane) ?? null;
+  }
+
+  #lookLater(): void {
+    if (this.#isSaving) return;
+    this.#timer ??= setTimeout(() => this.#look(), this.limit === "failed" ? RETRY_MS : DELAY_MS);
+  }
+
+  async #look(): Promise<void> {
+    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer = null;
+    if (this.#isSaving) return;
+    this.#isSaving = true;
+    this.#chooseShown();
+    const nextSteps = [];
+    for (const slot of SLOTS) {
+      nextSteps.push(await this.#save(slot).catch((error) => this.#noteFailure(error)));
+    }
+    this.#isSaving = false;
+    if (nextSteps.includes("lookAgain")) this.#lookLater();
   }
 
   #noteFailure(error: unknown): "lookAgain" {
@@ -88,41 +142,34 @@ export class LastRun {
     return "lookAgain";
   }
 
-  /**
-   * Only the visitor's own run in the playground is stored, because a lesson or a link can be reopened by its
-   * address. Of several tabs, only the one with the live cluster, whose disks are in the browser, stores its run.
-   */
-  get #isOwnPlayground(): boolean {
-    const { runs } = this.#player;
-    const isPlayground = this.#page.router.place.pageName === "playground";
-    const showsOwnRun = runs.stageOwner === null;
-    const hasLiveCluster = runs.lanes[0]!.cluster.kind === "live";
-    return isPlayground && showsOwnRun && hasLiveCluster;
-  }
-
   /** @returns "lookAgain" after an attempt, because the run may have changed, and a paused one sends no frames. */
-  async #save(): Promise<"lookAgain" | "waitForFrame"> {
-    const { accountOf } = await import("../account/feed.ts");
-    if (!this.#isOwnPlayground || this.limit === "tooLong") return "waitForFrame";
-    const { lane } = this.#player;
+  async #save(slot: RunSlot): Promise<"lookAgain" | "waitForFrame"> {
+    if (this.#chosen[slot] === null) return "waitForFrame";
+    const [{ accountOf }, { keepRun }] = await Promise.all([
+      import("../account/feed.ts"),
+      import("./keep_run.ts"),
+      this.#loading,
+    ]);
+    const lane = this.#chosen[slot];
+    const before = this.#keptOf(lane);
+    if (!this.#runs.lanes.includes(lane) || before?.limit === "tooLong") return "waitForFrame";
     const account = accountOf(lane);
-    // A branch is stored even without actions, or the one that was undone would come back.
-    const isWorthStoring = hasOwnAction(account) || lane.parent !== null;
-    if (!isWorthStoring || this.isUpToDate(account)) return "waitForFrame";
-    const actionId = account.sections.at(-1)!.id;
-    const isUrgent = actionId !== this.#keptOf(lane)?.actionId && actionId === this.#seenActionId;
-    this.#seenActionId = actionId;
-    if (!isUrgent && performance.now() < this.#restEndMs) return "lookAgain";
-    const { keepRun } = await import("./keep_run.ts");
+    const version = versionOf(account);
+    if (before?.version === version) return "waitForFrame";
+    const actionId = account.sections.at(-1)?.id ?? 0;
+    const isNewAction = actionId !== before?.actionId && actionId === this.#seenActionIds[slot];
+    this.#seenActionIds[slot] = actionId;
+    if (!isNewAction && !document.hidden && performance.now() < this.#restEndMs) return "lookAgain";
     const startMs = performance.now();
     const kept = await keepRun(lane, {
-      changedMs: Math.max(account.sections.at(-1)!.atMs, account.newest?.atMs ?? 0),
-      earlierText: this.#keptOf(lane)?.fileText ?? null,
+      slot,
+      changedMs: Math.max(account.sections.at(-1)?.atMs ?? 0, account.newest?.atMs ?? 0),
+      earlierText: before?.fileText ?? null,
       isLastAttempt: this.#incompleteCount + 1 >= ATTEMPT_COUNT_MAX,
     });
     this.#incompleteCount = kept === "incomplete" ? this.#incompleteCount + 1 : 0;
     if (kept !== "incomplete" && kept !== "tooEarly") {
-      this.#kept = { ...kept, lane, version: versionOf(account), actionId };
+      this.#kept = { ...this.#kept, [slot]: { ...kept, lane, version, actionId } };
       this.#failureCount = 0;
       this.#restEndMs = performance.now() + (performance.now() - startMs) * REST_FACTOR;
     }
@@ -135,9 +182,4 @@ function versionOf({ sections, newest }: Account): string {
   const lastSection = sections.at(-1);
   const loadCounts = sections.findLast(({ counts }) => counts)?.counts;
   return JSON.stringify([lastSection?.id, lastSection?.atMs, newest?.id, newest?.isOpen, loadCounts]);
-}
-
-/** Whether the visitor has done anything in this run. */
-function hasOwnAction({ sections }: Account): boolean {
-  return sections.some(({ heading, isScripted }) => heading.kind !== "start" && !isScripted);
 }

@@ -14,7 +14,7 @@ import {
 import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 import type { Session } from "../session.svelte.ts";
 import type { StageHandle } from "../stage/stage.svelte.ts";
-import type { Lane } from "../player/runs.svelte.ts";
+import type { Lane } from "../player/lane.ts";
 import { RecordedCluster } from "#workers/browser/simulated/recorded_cluster.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
 
@@ -22,7 +22,7 @@ import { REASONS } from "#core/cluster/reasons.ts";
 const BESIDE_BEYOND_MS = 10_000;
 
 /** Returns the run's lane, or null if a notice or a request for consent is shown instead. */
-export type StageRun = (session: Session, stage: StageHandle) => Lane | null;
+export type StageRun = (session: Session, stage: Pick<StageHandle, "open">) => Lane | null;
 
 /** @param hasConsent the visitor has read the code in the run, and allows it to execute. */
 export async function loadRun(reading: RunReading, hasConsent = false): Promise<StageRun> {

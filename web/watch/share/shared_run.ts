@@ -1,13 +1,10 @@
 // The run on the stage as a file: all of it, to be opened at the playhead.
 
-import { type ClusterEvent, isClockEvent } from "#core/cluster/events.ts";
-import { isLoad } from "#core/cluster/actions/operator_event.ts";
-import { type RecordingSource, writeRecording } from "#core/cluster/recording/write.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
-import type { RecordedPart } from "#core/cluster/timeline/saved_runs/recorded_part.ts";
-import { fileOf, type RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
+import type { RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
+import { type Fits, type LiveSource, recordingBefore, simulatedPart } from "#workers/browser/run_text.ts";
 import type { Player } from "../player/player.svelte.ts";
-import { type Lane, rootOf } from "../player/runs.svelte.ts";
+import { type Lane, rootOf } from "../player/lane.ts";
 
 export interface SharedRun {
   /** The run at the end of the file. */
@@ -20,8 +17,7 @@ export interface SharedRun {
 export interface ShareOptions {
   /** Leaves out all that comes after the playhead. */
   readonly endsAtPlayhead?: boolean;
-  /** Is shown parts of the recording while it is written. When it returns false, the recording is left out. */
-  readonly fits?: (part: { readonly delays: readonly unknown[] }) => Promise<boolean>;
+  readonly fits?: Fits;
 }
 
 export async function sharedRun(
@@ -36,54 +32,20 @@ export async function sharedRun(
       ...(cluster.hasFuture && !endsAtPlayhead && { actions: await cluster.actionsSince(0) }),
       ...(playheadMs !== null && playheadMs < run.nowMs && { playheadMs }),
     };
-    const { file, isWhole } = await laneFile(lane, run, fits);
-    return { run, file: { ...file, ...later }, isWhole };
+    const file = simulatedPart(run, cluster.archive);
+    const source = await liveSourceOf(lane, file);
+    const live = source && await recordingBefore(file, source, fits);
+    return {
+      run,
+      file: { ...file, ...(live && { live }), ...later },
+      isWhole: source === null || live !== null,
+    };
   });
 }
 
-/** @param run a copy of the lane's run, at the moment at which the file ends. */
-export async function laneFile(
-  lane: Lane,
-  run: SimRun,
-  fits: ShareOptions["fits"],
-): Promise<Pick<SharedRun, "file" | "isWhole">> {
-  const root = rootOf(lane).cluster;
-  const file = { ...fileOf(run), ...pressesIn(run, lane.cluster.archive) };
-  if (run.from === null || root.recordedUntil === undefined) return { file, isWhole: true };
-  const endMs = run.from.queue.nowMs;
-  const events = root.archive.filter((one) =>
-    one.atMs <= endMs && one.number <= run.eventsBefore && !isClockEvent(one)
-  );
-  const past = await root.recordedUntil(endMs);
-  const live = past && await recordingOf({ ...past, plan: run.plan, events, endMs }, fits);
-  return { file: { ...file, ...(live && { live }) }, isWhole: live !== null };
-}
-
-async function recordingOf(
-  source: RecordingSource,
-  fits: ShareOptions["fits"],
-): Promise<Required<RecordedPart>["live"] | null> {
-  // The messages' delays cannot be computed, so they take much of a recording, and are known without a replay.
-  const delays = source.flights.map(({ sentAtMs, deliverAtMs }) => Math.ceil(deliverAtMs - sentAtMs));
-  if (await fits?.({ delays }) === false) return null;
-  const writing = writeRecording(source);
-  for (let slice = writing.next();; slice = writing.next()) {
-    if (slice.done) return slice.value;
-    if (await fits?.(slice.value) === false) return null;
-  }
-}
-
-function pressesIn(
-  { eventsBefore, eventNumber }: SimRun,
-  archive: readonly ClusterEvent[],
-): Pick<RecordedPart, "presses"> {
-  const presses = archive.flatMap(({ number, event, cause }) => {
-    const action = event.kind === "operator" ? event : cause;
-    // A single request is a chapter by itself, so a reader does not need its press.
-    const press = action && (action.facts || isLoad(action)) ? action.press : undefined;
-    return press && number > eventsBefore && number <= eventNumber
-      ? [[number - eventsBefore, press.id, press.isLast] as const]
-      : [];
-  });
-  return presses.length > 0 ? { presses } : {};
+/** Null if the run has been simulated from its start. */
+export async function liveSourceOf(lane: Lane, { from }: RunFile): Promise<LiveSource | null> {
+  const { cluster } = rootOf(lane);
+  if (from === null || cluster.recordedUntil === undefined) return null;
+  return { past: await cluster.recordedUntil(from.queue.nowMs), archive: cluster.archive };
 }

@@ -6,7 +6,7 @@ import { hashOf, inLanguage } from "#web/app/router.ts";
 import { copyText } from "#web/kit/clipboard.ts";
 import { saveFile } from "#web/kit/save_file.ts";
 import type { Player } from "../player/player.svelte.ts";
-import type { Lane } from "../player/runs.svelte.ts";
+import type { Lane } from "../player/lane.ts";
 import type { Offer } from "./offer.ts";
 
 interface Shown extends Offer {

@@ -3,7 +3,7 @@
 import { onDestroy, untrack } from "svelte";
 import { BesideCluster } from "../player/second_run.ts";
 import { getSession, Session, setSession } from "../session.svelte.ts";
-import type { Lane } from "../player/runs.svelte.ts";
+import type { Lane } from "../player/lane.ts";
 import type { StageForm } from "#web/kit/geometry/ring_layout.ts";
 import LogMatrix from "../log/LogMatrix.svelte";
 import Stage from "./Stage.svelte";

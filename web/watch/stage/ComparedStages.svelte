@@ -3,7 +3,7 @@
 import { getSession } from "../session.svelte.ts";
 import { eventName } from "../player/event_name.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { Lane } from "../player/runs.svelte.ts";
+import type { Lane } from "../player/lane.ts";
 import BesideStage from "./BesideStage.svelte";
 import LogMatrix from "../log/LogMatrix.svelte";
 import Notice from "#web/app/shell/Notice.svelte";

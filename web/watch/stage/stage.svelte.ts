@@ -1,11 +1,12 @@
 // Decides whose runs are on the stage. A page acquires the stage and gets a handle, the only way to open a
-// run. When the page's scope ends, its runs and its overlay go, and the visitor's own run returns, paused.
+// run. When the page's scope ends, its overlay goes, and the visitor's own run returns, paused. Its runs go too,
+// unless the visitor has worked in them.
 
 import type { Cluster } from "#workers/browser/cluster.ts";
 import { abortable } from "#web/kit/abortable.ts";
 import type { Part } from "#web/app/router.svelte.ts";
 import type { Player } from "../player/player.svelte.ts";
-import { type Lane, rootOf, type StageOwner } from "../player/runs.svelte.ts";
+import { type Lane, OWN_ADDRESS, rootOf, type StageOwner } from "../player/lane.ts";
 
 /** What a page adds to the picture of its run. Use getters for values that change. */
 export interface Overlay {
@@ -29,6 +30,10 @@ export interface Acts {
   readonly titles: readonly string[];
 }
 
+type Holder = Pick<Lane, "stageOwner" | "address">;
+
+const PLAYGROUND: Holder = { stageOwner: null, address: OWN_ADDRESS };
+
 export class StageHandle {
   overlay: Overlay = $state.raw({});
   /** Aborted when this handle loses the stage. */
@@ -36,13 +41,16 @@ export class StageHandle {
   /** Gives the stage back before the scope ends. */
   readonly release: () => void;
   readonly owner: StageOwner | null;
+  /** That of the playground or of a link. Null for any other page. */
+  readonly address: string | null;
   readonly #player: Player;
 
-  constructor(player: Player, owner: StageOwner | null) {
+  constructor(player: Player, { stageOwner, address }: Holder) {
     const controller = new AbortController();
     this.signal = player.runs.signal = controller.signal;
     this.release = () => controller.abort();
-    this.owner = owner;
+    this.owner = stageOwner;
+    this.address = address;
     this.#player = player;
   }
 
@@ -50,10 +58,10 @@ export class StageHandle {
    * Puts a cluster on the stage.
    * @throws an AbortError if the stage has been lost, and closes the cluster.
    */
-  open(cluster: Cluster, owner = this.owner): Lane {
+  open(cluster: Cluster, stageOwner = this.owner, address = this.address): Lane {
     if (this.signal.aborted) cluster.close();
     this.signal.throwIfAborted();
-    return this.#player.runs.open(cluster, owner);
+    return this.#player.runs.open(cluster, { stageOwner, address });
   }
 
   /** Rejects with an AbortError if the stage has been lost by the time that `work` is done. */
@@ -94,7 +102,7 @@ export class Stage {
     this.#player = player;
     this.#onHandover = onHandover;
     player.runs.onRenew = (cluster, lane) => this.adopt(cluster, lane);
-    this.handle = $state.raw(new StageHandle(player, null));
+    this.handle = $state.raw(new StageHandle(player, PLAYGROUND));
   }
 
   get overlay(): Overlay {
@@ -115,7 +123,15 @@ export class Stage {
    */
   acquire(signal: AbortSignal, owner: StageOwner | null = null): StageHandle {
     signal.throwIfAborted();
-    if (owner === null || owner !== this.handle.owner) this.#handOver(owner);
+    if (owner === null || owner !== this.handle.owner) this.#handOver({ stageOwner: owner, address: null });
+    this.#holdUntil(signal, this.handle.release);
+    return this.handle;
+  }
+
+  /** Takes the stage for a link. The visitor's work on it outlasts `signal`. */
+  acquireForLink(signal: AbortSignal, address: string): StageHandle {
+    signal.throwIfAborted();
+    this.#handOver({ stageOwner: null, address });
     this.#holdUntil(signal, this.handle.release);
     return this.handle;
   }
@@ -150,18 +166,18 @@ export class Stage {
     signal.addEventListener("abort", () => this.#scope === signal && end());
   }
 
-  #handOver(owner: StageOwner | null): void {
+  #handOver(holder: Holder): void {
     const player = this.#player;
     if (this.#isAcquired) this.handle.release();
     // Ends the playground's pending work, such as a branch that is being made.
     this.handle.release();
     this.rest();
     const { lanes, lane: home } = player.runs;
-    this.handle = new StageHandle(player, owner);
+    this.handle = new StageHandle(player, holder);
     this.handle.signal.addEventListener("abort", () => this.#restoreOwnRun(lanes, home));
     this.#isAcquired = true;
     this.#onHandover();
-    if (this.#parked?.owner !== owner) return;
+    if (this.#parked?.owner !== holder.stageOwner) return;
     player.runs.unpark(this.#parked.lane);
     this.#parked = null;
     this.wake();
@@ -173,9 +189,9 @@ export class Stage {
     const { lane } = player;
     const opened = player.runs.lanes.filter((one) => rootOf(one).id !== 0 && !before.includes(rootOf(one)));
     this.rest();
-    this.handle = new StageHandle(player, null);
+    this.handle = new StageHandle(player, PLAYGROUND);
     this.#isAcquired = false;
-    if (opened.includes(lane)) player.show(player.runs.lanes.includes(home) ? home : player.runs.lanes[0]!);
+    if (rootOf(lane).id !== 0) player.show(player.runs.lanes.includes(home) ? home : player.runs.lanes[0]!);
     if (owner !== null && opened.length > 0) {
       this.#parked = { owner, lane: opened.includes(lane) ? lane : opened.at(-1)! };
       player.runs.park(opened);

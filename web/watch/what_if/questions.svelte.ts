@@ -9,7 +9,7 @@ import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { reportPageAction } from "#web/app/page_actions.ts";
 import type { Player } from "../player/player.svelte.ts";
-import type { Lane } from "../player/runs.svelte.ts";
+import type { Lane } from "../player/lane.ts";
 import type { Page } from "#web/app/page.svelte.ts";
 import { abortable } from "#web/kit/abortable.ts";
 

@@ -9,7 +9,7 @@ import type { RangeRequest, RangeResponse } from "#core/member/kv/requests.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClientRequest } from "#core/member/io.ts";
 import type { MemberJournal } from "#core/member/journal/member_journal.ts";
-import { stateToText } from "#core/cluster/timeline/saved_runs/state_text.ts";
+import { stateFromText, stateToText } from "#core/cluster/timeline/saved_runs/state_text.ts";
 import type { TimedAction } from "#core/cluster/actions/actions.ts";
 import type { JournalReport } from "./member_protocol.ts";
 import type { Reason } from "#core/base/reason.ts";
@@ -20,12 +20,27 @@ import {
   type MemberInputs,
   type PastMoment,
 } from "#core/cluster/recording/member_history.ts";
+import { type ClusterEvent, lastNumberAt } from "#core/cluster/events.ts";
+import type { LivePast } from "#core/cluster/recording/format.ts";
+import type { RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
+import { keepByTime } from "../event_log.ts";
+import type { RunText } from "../run_text.ts";
 import type { LeaseView } from "#core/member/view/lease_view.ts";
 
 /** How long to wait for a member that is busy or just stopping, in real milliseconds. */
 const ANSWER_MS_MAX = 5_000;
 /** Requests that are not replayed as separate actions. */
 const NO_ACTIONS: ReadonlySet<ClientRequest["kind"]> = new Set(["campaign", "pinElection", "watch"] as const);
+
+export interface RunTextRequest extends Pick<LivePast, "roster" | "statuses"> {
+  /** The end of the recording. */
+  readonly endMs: number;
+  readonly options: ForkOptions;
+  /** The simulated run that continues it, if there is one, with its first state as text. */
+  readonly branch: (Omit<RunFile, "from"> & { readonly from: string }) | null;
+  /** The page's events since the last request, by their numbers. */
+  readonly events: readonly ClusterEvent[];
+}
 
 export interface HistorianControl {
   /** Records a new start of a member, which reports its steps on this port. */
@@ -42,11 +57,9 @@ export interface HistorianControl {
   requestsSince(ms: number): readonly TimedAction[];
   /** Null when the moment is too long ago. */
   momentAt(ms: number): PastMoment | null;
-  /**
-   * The cluster at this moment, as text for `stateFromText`; null when it is too long ago. Rejects when its
-   * members hold too much data.
-   */
-  forkAt(ms: number, how: ForkOptions): string | Reason | null;
+  /** The cluster at this moment, as text for `stateFromText`, or why it cannot be rebuilt. */
+  forkAt(ms: number, how: ForkOptions): string | Reason;
+  runText(request: RunTextRequest): Promise<RunText | Reason>;
   inputsUntil(ms: number): MemberInputs | null;
   /** Reads the store of a member's newest start; null if there was none. */
   readStore(member: MemberId, request: RangeRequest): RangeResponse | EtcdError | null;
@@ -64,6 +77,9 @@ export class Historian implements HistorianControl {
   /** Sources that have not reported their end. */
   readonly #open = new Set<MemberSource>();
   readonly #history = new MemberHistory();
+  /** A copy of the page's events. */
+  readonly #archive: ClusterEvent[] = [];
+  #eventNumber = 0;
   #startCount = 0;
 
   listen(member: MemberId, life: MessagePort): void {
@@ -130,9 +146,36 @@ export class Historian implements HistorianControl {
     return this.#history.momentAt(ms);
   }
 
-  forkAt(ms: number, options: ForkOptions): string | Reason | null {
+  forkAt(ms: number, options: ForkOptions): string | Reason {
     const state = this.#history.forkAt(ms, options);
-    return state === "tooLarge" ? TAB_REASONS.tooMuchForBranch() : state && stateToText(state);
+    if (state === null) {
+      return options.startingSinceMs?.size ? TAB_REASONS.tooEarly() : TAB_REASONS.tooLongAgo();
+    }
+    return state === "tooLarge" ? TAB_REASONS.tooMuchForBranch() : stateToText(state);
+  }
+
+  async runText(
+    { endMs, options, branch, events, roster, statuses }: RunTextRequest,
+  ): Promise<RunText | Reason> {
+    const archive = this.#archive;
+    // A request whose answer got lost is followed by one with the same events.
+    for (const event of events.filter(({ number }) => number > this.#eventNumber)) {
+      keepByTime(archive, event);
+      this.#eventNumber = event.number;
+    }
+    const [{ keptText, simulatedPart }, { forkedRun }] = await Promise.all([
+      import("../run_text.ts"),
+      import("#core/cluster/recording/forked_run.ts"),
+    ]);
+    let file: RunFile | null = branch && { ...branch, from: stateFromText(branch.from) };
+    if (file === null) {
+      const state = this.forkAt(endMs, options);
+      if (typeof state !== "string") return state;
+      const origin = { from: stateFromText(state), eventsBefore: lastNumberAt(archive, endMs) };
+      file = simulatedPart(forkedRun(origin, options), archive);
+    }
+    const inputs = this.#history.inputsUntil(endMs);
+    return await keptText(file, { past: inputs && { ...inputs, roster, statuses }, archive });
   }
 
   inputsUntil(ms: number): MemberInputs | null {

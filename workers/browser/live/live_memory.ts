@@ -20,6 +20,9 @@ import { TAB_REASONS } from "../reasons.ts";
 import { StatusLog, statusOf } from "#core/cluster/recording/status_log.ts";
 import type { LivePast } from "#core/cluster/recording/format.ts";
 import type { MemberInputs } from "#core/cluster/recording/member_history.ts";
+import type { RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
+import type { SimulatorState } from "#core/cluster/sim/simulator.ts";
+import type { RunText } from "../run_text.ts";
 import type { LeaseView } from "#core/member/view/lease_view.ts";
 
 const ACTION_COUNT_MAX = 5_000;
@@ -43,6 +46,10 @@ export class LiveMemory {
   /** All actions except client requests. */
   #actions: TimedAction[] = [];
   #fromMs: number | null = null;
+  /** The newest event that the historian has got. */
+  #sentNumber = 0;
+  /** The first state of each branch, in the form in which it can go back to the historian. */
+  readonly #originTexts = new WeakMap<SimulatorState, string>();
   #spanPollTimer: ReturnType<typeof setInterval> | null = null;
 
   close(): void {
@@ -124,12 +131,32 @@ export class LiveMemory {
       import("#core/cluster/recording/forked_run.ts"),
       import("#core/cluster/timeline/saved_runs/state_text.ts"),
     ]);
-    const text = await this.#ask<string | Reason | null>((control) => control.forkAt(ms, options));
-    if (text === null) {
-      throw new Failure(options.startingSinceMs?.size ? TAB_REASONS.tooEarly() : TAB_REASONS.tooLongAgo());
-    }
+    const text = await this.#ask<string | Reason>((control) => control.forkAt(ms, options));
     if (typeof text !== "string") throw new Failure(text);
-    return forkedRun({ from: stateFromText(text), eventsBefore: lastNumberAt(archive, ms) }, options);
+    const from = stateFromText(text);
+    this.#originTexts.set(from, text);
+    return forkedRun({ from, eventsBefore: lastNumberAt(archive, ms) }, options);
+  }
+
+  /** @param end a moment of this cluster, or the simulated part of a branch. */
+  async runText(
+    end: number | RunFile,
+    { plan, roster }: { readonly plan: ClusterPlan; readonly roster: readonly ListedMember[] },
+    archive: readonly ClusterEvent[],
+  ): Promise<RunText> {
+    if (!this.#statuses.isWhole) return "incomplete";
+    const endMs = typeof end === "number" ? end : end.from!.queue.nowMs;
+    const options = this.#statuses.forkOptions(endMs, { plan, roster });
+    if (options === null) throw new Failure(TAB_REASONS.tooLongAgo());
+    const branch = typeof end === "number" ? null : { ...end, from: this.#originTexts.get(end.from!)! };
+    const events = archive.filter(({ number }) => number > this.#sentNumber).sort((a, b) =>
+      a.number - b.number
+    );
+    const request = { endMs, options, branch, events, roster, statuses: this.#statuses.until(endMs) };
+    const answer = await this.#ask<RunText | Reason>((control) => control.runText(request));
+    this.#sentNumber = events.at(-1)?.number ?? this.#sentNumber;
+    if (typeof answer === "object" && "kind" in answer) throw new Failure(answer);
+    return answer;
   }
 
   async readStore(member: MemberId, request: RangeRequest): Promise<RangeResponse | EtcdError> {

@@ -16,14 +16,17 @@ import { type ListedMember, nextMember } from "#core/cluster/member_list.ts";
 export class RecordedCluster extends SimulatedCluster {
   readonly #replay: Replay;
   readonly liveUntilMs: number;
+  readonly recording: RecordedPart["live"];
 
-  constructor(run: SimRun, { live: { replay, recording: { endMs } }, presses }: Required<RecordedPart>) {
+  constructor(run: SimRun, { live, presses }: Required<RecordedPart>) {
+    const { replay, recording: { endMs } } = live;
     const last = recordedFrame(replay, endMs);
     const startingCount = last.members.filter(({ state }) => state === "starting").length;
     const events = [...replay.events.map(asScripted), ...eventsAfterFork(run, startingCount, presses)];
     super((listener) => run.copy(listener), events, last.members);
     this.#replay = replay;
     this.liveUntilMs = endMs;
+    this.recording = live;
     this.inheritFlights(last.flights);
   }
 
