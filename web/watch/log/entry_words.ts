@@ -4,15 +4,19 @@ import { fitLabel, fitName } from "#web/kit/geometry/text_fit.ts";
 import { bytesText } from "#web/text/bytes.ts";
 import type { logEn } from "./en.ts";
 import type { Command } from "./entry_command.ts";
-import type { RowSlot } from "./log_rows.ts";
-import type { Fold } from "./log_slots.ts";
+import type { Fold, Slot } from "./log_slots.ts";
 
 export const SIGNS = { noOp: "–", publish: "@", clusterVersion: "v" } as const;
+
+/** An entry comes with its command. */
+type NamedSlot =
+  | Exclude<Slot, { kind: "entry" }>
+  | Extract<Slot, { kind: "entry" }> & { readonly command: Command };
 
 type Text = typeof logEn.matrix;
 
 /** A slot in full, for its tooltip and for screen readers. */
-export function describeSlot(slot: RowSlot, text: Text): string {
+export function describeSlot(slot: NamedSlot, text: Text): string {
   if (slot.kind === "empty") return text.noEntry;
   if (slot.kind !== "entry") return describeFold(slot, text);
   return text.spokenCell(`${slot.cell.term}`, describeCommand(slot.command, text), text[slot.cell.safety]);
