@@ -76,8 +76,8 @@ Deno.test("each folder imports only the folders and libraries listed for it", ()
   assert.ok(files.flatMap(({ imports }) => imports).length > 2000, "too few imports were found");
 });
 
-Deno.test("only the readers of people's JSON import Valibot", () => {
-  const readers = /\/(saved_runs\/\w+|run_link|page_request|report_file|base\/schema)\.ts$/;
+Deno.test("only the readers of people's JSON and scripts import Valibot", () => {
+  const readers = /\/(saved_runs\/\w+|run_link|page_request|report_file|script_input|base\/schema)\.ts$/;
   const isSchema = (target: string) => target === "valibot" || target === "core/base/schema.ts";
 
   assert.deepEqual(wrongImports(SOURCES, (path, target) => isSchema(target) && !readers.test(path)), []);

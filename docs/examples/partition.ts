@@ -1,17 +1,14 @@
 // An experiment on the simulator: partition five members, and print what each side can do.
 // Run it with: deno run docs/examples/partition.ts
 
-import { fromUtf8, utf8 } from "#core/base/bytes.ts";
-import type { MemberId } from "#core/base/ids.ts";
+import { fromUtf8 } from "#core/base/bytes.ts";
 import { Experiment } from "#core/cluster/experiment.ts";
 import type { ClientResponse } from "#core/member/io.ts";
-import { putRequest, rangeRequest } from "#core/member/kv/requests.ts";
 
 /** Virtual time that is enough for an election. */
 const SETTLE_MS = 5_000;
 
 const cluster = new Experiment({ size: 5, seed: 1 });
-const key = utf8("x");
 
 function describe(response: ClientResponse | null): string {
   if (response === null) return "no response";
@@ -20,41 +17,33 @@ function describe(response: ClientResponse | null): string {
   return response.result.kvs.map(({ value }) => `x=${fromUtf8(value)}`).join();
 }
 
-function write(id: MemberId, value: string): void {
-  const response = cluster.call(id, putRequest({ key, value: utf8(value) }));
-  console.log(`  put x=${value}: ${describe(response)}`);
+function write(member: string, value: string): void {
+  console.log(`  put x=${value}: ${describe(cluster.put(member, "x", value))}`);
 }
 
-function read(id: MemberId): void {
-  const linearizable = cluster.call(id, rangeRequest({ key }));
-  console.log(`  linearizable read: ${describe(linearizable)}`);
-  const serializable = cluster.call(id, rangeRequest({ key, serializable: true }));
-  console.log(`  serializable read: ${describe(serializable)}`);
-}
-
-function names(ids: readonly MemberId[]): string {
-  return ids.map((id) => cluster.member(id).info.name).sort().join(", ");
+function read(member: string): void {
+  console.log(`  linearizable read: ${describe(cluster.get(member, "x"))}`);
+  console.log(`  serializable read: ${describe(cluster.get(member, "x", { serializable: true }))}`);
 }
 
 cluster.runFor(SETTLE_MS);
-const oldLeader = cluster.leader()!;
-console.log(`${names([oldLeader])} leads`);
-write(oldLeader, "1");
+console.log(`${cluster.nameOf(cluster.leader()!)} leads`);
+write("infra3", "1");
 
-const majority = cluster.ids.filter((id) => id !== oldLeader).slice(0, 3);
-const minority = cluster.ids.filter((id) => !majority.includes(id));
+const majority = ["infra1", "infra2", "infra4"];
+const minority = ["infra3", "infra5"];
 cluster.act({ kind: "partition", groups: [majority, minority] });
 cluster.runFor(SETTLE_MS);
 
-console.log(`The majority: ${names(majority)}`);
-write(majority[0]!, "2");
-read(majority[0]!);
+console.log(`The majority: ${majority.join(", ")}`);
+write("infra1", "2");
+read("infra1");
 
-console.log(`The minority: ${names(minority)}`);
-write(oldLeader, "3");
-read(oldLeader);
+console.log(`The minority: ${minority.join(", ")}`);
+write("infra3", "3");
+read("infra3");
 
 cluster.act({ kind: "heal" });
 cluster.runFor(SETTLE_MS);
-console.log(`${names([oldLeader])}, after the network heals`);
-read(oldLeader);
+console.log("infra3, after the network heals");
+read("infra3");
