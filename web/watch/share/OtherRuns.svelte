@@ -17,10 +17,12 @@ const text = $derived(page.text.runs.lastRun);
 const address = $derived(session.stage.handle.address);
 
 // The runs' events are not reactive. They change with each frame, so what reads them depends on the frame.
-const isUpToDate = $derived(lastRun.isUpToDate(accountOf((void session.logFrame, player.lane))));
-const threatened = $derived(address === null ? null : threatenedLane((void session.logFrame, runs)));
+const isUpToDate = $derived(lastRun.isUpToDate(accountOf((void session.accountFrame, player.lane))));
+const threatened = $derived(address === null ? null : threatenedLane((void session.accountFrame, runs)));
 const hidden = $derived(
-  address === null ? [] : hiddenRuns((void session.logFrame, runs)).filter(({ lane }) => belongsHere(lane)),
+  address === null
+    ? []
+    : hiddenRuns((void session.accountFrame, runs)).filter(({ lane }) => belongsHere(lane)),
 );
 
 const earlier = $derived(
