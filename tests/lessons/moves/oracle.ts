@@ -247,9 +247,9 @@ const CLAIMS: readonly (readonly [RegExp, (words, scene) => unknown])[] = [
     ({ write }, { now }) => latest(now).outcome === "ok" && newestWrite(now) === write,
   ],
   [
-    /^Committed in (?<ms>\d+) ms, once (?<count>\d) of (?<all>\d) disks had it\.$/,
-    ({ ms, count, all }, { now }) =>
-      Math.abs(latest(now).returnedAtMs - latest(now).invokedAtMs - ms) <= 1 && count >= now.quorum &&
+    /^It was committed once (?<count>\d) of (?<all>\d) disks had it\.$/,
+    ({ count, all }, { now }) =>
+      count >= now.quorum &&
       now.holdersOf(newestWrite(now)).length >= count && Number(all) === now.members.length,
   ],
   [

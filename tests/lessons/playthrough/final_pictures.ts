@@ -149,7 +149,7 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
     points: ["Yes", "The history is linearizable"],
     swapped: ["No", "There is no valid order"],
     unanswered: ["After C's read", "x=0x=2x=1", "The history is linearizable"],
-    "old-leader": ["No", "The read returned x=1", "infra1, leader", "got x=1, stale", "infra3: x is 2"],
+    "old-leader": ["No", "The read timed out", "infra1, leader", "got x=1, stale", "infra3: x is 2"],
   },
   crash: {
     power: ["term vote log snapshot", "infra3, follower, term 2", "infra3: x=1 (term 2) |"],

@@ -29,7 +29,9 @@ pageTest("every step draws the requests, entries and values of its run", {
       try {
         checkLogs(drawn, step, runner.cluster);
         checkStores(drawn, step, runner.cluster);
-        if (step.shows.clients) checkClients(drawn, runner.cluster, earlierCount);
+        if (step.shows.clients) checkClients(drawn, runner.cluster, { ...step, earlierCount });
+        assert.equal(drawn.isKeyInTheWay, false, "the key stands between the drawing and a pointer");
+        if (!step.showsTimes) assert.doesNotMatch(drawn.results, /(?:in|OK,) [\d.]+ ms/);
       } catch (cause) {
         throw new Error(`${name}: ${cause.message}\n${JSON.stringify(drawn)}`);
       }
@@ -58,6 +60,8 @@ function readPicture() {
   const all = (selector: string, within: ParentNode = document) => [...within.querySelectorAll(selector)];
   const words = (element: Element) => element.textContent!.replace(/\s+/g, " ").trim();
   return {
+    results: all("[data-caption], footer li b").map(words).join(" "),
+    isKeyInTheWay: all(".key, .pointer").slice(0, -1).some((one) => one.matches(".key")),
     clients: all("[data-client]").map((
       one,
     ) => [one.getAttribute("data-client"), ...all("p", one).map(words)]),
@@ -83,7 +87,7 @@ function checkLogs({ slots }, { shows }, { sim }): void {
     if (drawn.startsWith("snap")) assert.ok(last <= snapshotIndex);
     else if (entries.length === 0) assert.equal(drawn, "");
     else if (first < last) assert.ok(drawn.endsWith(`${entries.at(-1).term} (${entries.length})`), drawn);
-    else checkEntry(drawn, entries[0]);
+    else checkEntry(/^t(?:erm )?(\d+) ?(.*)/.exec(drawn).slice(1).join(""), entries[0]);
   }
 }
 
@@ -121,11 +125,11 @@ function checkStores({ stores }, { shows, showsVersion }, { sim }): void {
 function checkClients(
   { clients },
   { sim, journal: { history: { operations }, streams } },
-  earlierCount,
+  { earlierCount, showsTimes },
 ): void {
   const shows = ([name, request, response], operation) =>
     operation.member === idOf(sim, name) && isRequest(request, operation.request) &&
-    isResponse(response, operation);
+    isResponse(response, operation, showsTimes);
   for (const client of clients) {
     const [name, request, response] = client;
     if (request.startsWith("watch")) {
@@ -146,7 +150,7 @@ function isRequest(drawn: string, request): boolean {
   return drawn === `${request.serializable ? "serializable " : ""}get ${short(fromUtf8(request.key))}`;
 }
 
-function isResponse(drawn: string, { response, invokedAtMs, returnedAtMs }): boolean {
+function isResponse(drawn: string, { response, invokedAtMs, returnedAtMs }, showsTimes): boolean {
   if (response === null) return drawn === "waiting…";
   if (response.kind === "error") {
     const message = response.message.replace("in sync", "it has not caught up").replace(
@@ -156,7 +160,7 @@ function isResponse(drawn: string, { response, invokedAtMs, returnedAtMs }): boo
     return drawn.startsWith("✕") && message.includes(drawn.slice(2));
   }
   const { kind, kvs, succeeded, ttl } = response.result;
-  if (kind === "put") return drawn === `✓ OK in ${Math.round(returnedAtMs - invokedAtMs)} ms`;
+  if (kind === "put" && showsTimes) return drawn === `✓ OK in ${Math.round(returnedAtMs - invokedAtMs)} ms`;
   if (kind === "leaseTimeToLive") return drawn === `✓ ${ttl} s left`;
   if (kind !== "range") return drawn === (succeeded === false ? "✕ not written" : "✓ OK");
   if (kvs.length === 0) return drawn === "✓ no such key";

@@ -105,6 +105,38 @@ pageTest(
   },
 );
 
+pageTest(
+  "a broken design gets true advice, and can be undone, started over, or mended by the hints",
+  { opens: "blank", reducedMotion: "reduce" },
+  async ({ page, url }) => {
+    const press = (name: string) => page.getByRole("button", { name }).click();
+    const members = page.getByRole("button", { name: "Remove a member" });
+    await page.goto(`${url}#/learn/tolerance/your-turn?brief=2`);
+    await press("Hint");
+    await press("Show me");
+    await page.getByText(yourTurnEn.titles.impossible).waitFor();
+
+    await page.getByRole("link", { name: yourTurnEn.next }).click();
+    for (const site of "AABCC") await press(`Add a member to site ${site}`);
+    await press(yourTurnEn.breakIt);
+    await page.getByText(yourTurnEn.advice.remove).waitFor();
+    await expect(page.locator(".site .remove")).toHaveCount(6);
+    await page.getByRole("link", { name: yourTurnEn.leave }).waitFor();
+
+    await press("Start over");
+    await expect(members).toHaveCount(1);
+    await press("Undo");
+    await expect(members).toHaveCount(6);
+
+    await press("Hint");
+    await page.getByText("half of your members. Remove one from site A.").waitFor();
+    await press("Show me");
+    await expect(members).toHaveCount(5);
+    await press("Show me");
+    await page.getByText(yourTurnEn.titles.cheapest).waitFor();
+  },
+);
+
 function marksOf(page: Page): Promise<string> {
   return page.evaluate(() =>
     [...document.querySelectorAll("[data-mark]")].map((one) => one.getAttribute("data-mark")).join()

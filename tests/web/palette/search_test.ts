@@ -20,6 +20,7 @@ const found = (question: string) => texts.search(question, "en").map(({ kind, id
 const QUESTIONS: Readonly<Record<string, readonly string[]>> = {
   "two": ["2 nodes", "２ NODES", "两个节点可以吗"],
   "kubernetes": ["One of two control planes is off. Why is the shared address gone?"],
+  "tolerance": ["Is one node enough", "Can I run a single server?", "一个节点够吗", "单节点可以吗"],
   "even": ["is 4 nodes better than 3", "为什么要奇数个节点"],
   "nine": ["Should masters scale with the load?"],
   "two-sites": ["2 datacenters", "双机房怎么部署"],
@@ -49,6 +50,25 @@ Deno.test("a question finds its section of the guide among the first three resul
   );
 
   assert.deepEqual(missed, []);
+});
+
+Deno.test("a question about a smaller cluster finds the lesson on membership among the first three", () => {
+  const questions = [
+    "How do I shrink my cluster?",
+    "shrink a cluster from five members to three",
+    "How do I scale down from 3 replicas to 1?",
+    "scaling the cluster down",
+    "go from 5 nodes to 3",
+    "reduce the number of members",
+    "downsize etcd",
+    "怎么减少节点",
+    "五个节点缩到三个",
+  ];
+
+  assert.deepEqual(questions.filter((one) => !found(one).slice(0, 3).includes("lesson membership")), []);
+  for (const other of ["How do I shrink the database?", "Are five members slow compared with three?"]) {
+    assert.notEqual(found(other)[0], "lesson membership", other);
+  }
 });
 
 Deno.test("a known error message finds its explanation inside a pasted log line", () => {

@@ -20,6 +20,8 @@ import type { LearnStrings } from "./en.ts";
 import ExplainedWord from "./ExplainedWord.svelte";
 import type { LessonSession } from "./lesson_session.svelte.ts";
 import MoveActions from "./moves/MoveActions.svelte";
+import MoveResult from "./moves/MoveResult.svelte";
+import { isResultBesidePicture } from "./picture/compact.ts";
 import Question from "./question/Question.svelte";
 import StepStory from "./StepStory.svelte";
 import { takesFocus } from "./takes_focus.ts";
@@ -175,6 +177,7 @@ const isCrowded = $derived(
     {/if}
   </div>
 </form>
+{#if view.attempt && isResultBesidePicture(page)}<MoveResult {lessonSession} {text} />{/if}
 <p class="visually-hidden" role="status" data-announcement>{announcement}</p>
 
 <style>

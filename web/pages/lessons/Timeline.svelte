@@ -29,7 +29,7 @@ const { earlier, goals } = $derived(step.texts[page.language]);
     {@const outcome = view.outcomes[at]}
     <li class="own">
       <span>{goals[id]}</span>
-      {#if outcome}<b class="ink-text">{outcomeWords(outcome, text.outcome)[2]}</b>{/if}
+      {#if outcome}<b class="ink-text">{outcomeWords(outcome, text.outcome, step)[2]}</b>{/if}
     </li>
   {/each}
 </ol>

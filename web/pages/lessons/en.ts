@@ -173,7 +173,8 @@ export const learnEn = {
     violated: ["Raft's safety is broken.", "The simulation stops here."] as Caption,
   },
   outcome: {
-    written: (pair: string, ms: number) => `The write ${pair} succeeded in ${ms} ms.`,
+    written: (pair: string) => `The write ${pair} succeeded.`,
+    writtenIn: (pair: string, ms: number) => `The write ${pair} succeeded in ${ms} ms.`,
     read: (found: string) => `The read returned ${found}.`,
     nothing: "nothing",
     version: (version: number) => `The key has been written ${version === 1 ? "once" : `${version} times`}.`,

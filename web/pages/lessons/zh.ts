@@ -158,7 +158,8 @@ export const learnZh: LearnStrings = {
     violated: ["Raft 的安全性被破坏了。", "模拟到此停止。"],
   },
   outcome: {
-    written: (pair, ms) => `写入 ${pair} 成功，用时 ${ms} ms。`,
+    written: (pair) => `写入 ${pair} 成功。`,
+    writtenIn: (pair, ms) => `写入 ${pair} 成功，用时 ${ms} ms。`,
     read: (found) => `读到 ${found}。`,
     nothing: "空结果",
     version: (version) => `这个键被写过 ${version} 次。`,

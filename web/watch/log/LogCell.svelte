@@ -8,10 +8,10 @@ interface Props {
   readonly cell: LogCell;
   readonly command: string;
   readonly size: CellSize;
-  /** In a low and wide cell, the command stands beside the term. */
-  readonly isInline?: boolean;
+  /** In a low and wide cell, the term has a compartment of its own beside the command. */
+  readonly termBox?: { readonly label: string; readonly width: number };
 }
-let { cell, command, size, isInline = false }: Props = $props();
+let { cell, command, size, termBox }: Props = $props();
 
 const INSET = 0.8;
 const { width, height } = $derived(size);
@@ -27,11 +27,33 @@ const hasCommand = $derived(height >= TWO_LINES_HEIGHT_MIN);
     width={width - 2 * INSET}
     height={height - 2 * INSET}
     rx="3" />
-  {#if cell.safety === "applied"}<path class="cell-corner" d="M{width - 8} 1h7v7Z" />{/if}
-  <text class="cell-term" class:on={isFilled} x={width / 2} y={height / 2 + (hasCommand ? -2 : 4.5)}>
-    {cell.term}{#if isInline}<tspan dx="3" font-size="0.92em" font-weight="400">{command}</tspan>{/if}
-  </text>
-  {#if hasCommand}<text class="cell-op" class:on={isFilled} x={width / 2} y={height / 2 + 11}>
+  {#if termBox}
+    <path class="divider" class:on={isFilled} d="M{termBox.width} {INSET}V{height - INSET}" />
+    <text class="cell-op term-label" class:on={isFilled} x={termBox.width / 2 + INSET} y={height / 2 + 4}>
+      {termBox.label}
+    </text>
+    <text class="cell-term command" class:on={isFilled} x={(termBox.width + width) / 2} y={height / 2 + 4}>
       {command}
-    </text>{/if}
+    </text>
+  {:else}
+    {#if cell.safety === "applied"}<path class="cell-corner" d="M{width - 8} 1h7v7Z" />{/if}
+    <text class="cell-term" class:on={isFilled} x={width / 2} y={height / 2 + (hasCommand ? -2 : 4.5)}>
+      {cell.term}
+    </text>
+    {#if hasCommand}<text class="cell-op" class:on={isFilled} x={width / 2} y={height / 2 + 11}>
+        {command}
+      </text>{/if}
+  {/if}
 </g>
+
+<style>
+.divider {
+  stroke: var(--ink);
+}
+.divider.on {
+  stroke: var(--hue-ink);
+}
+.log-cell text:is(.term-label, .command) {
+  font-size: var(--t-mark);
+}
+</style>

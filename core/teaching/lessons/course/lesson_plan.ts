@@ -55,6 +55,7 @@ export interface PlannedStep {
   optional: boolean;
   showsBallot: boolean;
   showsVersion: boolean;
+  showsTimes: boolean;
   showsServers: boolean;
   isInserted: boolean;
 }
@@ -150,6 +151,7 @@ function emptyStep(id: string): PlannedStep {
     optional: false,
     showsBallot: false,
     showsVersion: false,
+    showsTimes: false,
     showsServers: false,
     isInserted: false,
   };
@@ -167,6 +169,7 @@ function readStepSetting(
   else if (word !== "show") fail(`"${word}" is not understood${suggestion(word, LINE_WORDS)}`);
   else if (rest.join() === "ballot") step.showsBallot = true;
   else if (rest.join() === "version") step.showsVersion = true;
+  else if (rest.join() === "times") step.showsTimes = true;
   else if (rest.join() === "servers") step.showsServers = true;
   else step.shows = { ...step.shows, ...readLayer(rest, fail) };
 }

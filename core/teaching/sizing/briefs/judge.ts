@@ -96,7 +96,8 @@ function designsWithin([first, ...rest]: readonly number[]): Design[] {
   );
 }
 
-function obstacleOf(brief: Brief) {
+/** Why no design holds. */
+export function obstacleOf(brief: Brief): "sites" | "machines" | "latency" {
   if (brief.machines.length < 3 && brief.needs.some((need) => LOST[need].site)) return "sites";
   return cheapestDesigns({ ...brief, latency: null }).length === 0 ? "machines" : "latency";
 }

@@ -6,15 +6,14 @@ import { isMove } from "#core/teaching/lessons/moves/attempt.ts";
 import { isRequest } from "#core/teaching/lessons/moves/moves.ts";
 import type { Scene } from "#core/teaching/lessons/scene/scene.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import { phrasing } from "#web/watch/account/phrasing.ts";
 import type { LearnStrings } from "../en.ts";
 import type { LessonSession } from "../lesson_session.svelte.ts";
-import { isCompactAt } from "../picture/compact.ts";
+import { isCompactAt, isResultBesidePicture } from "../picture/compact.ts";
 import SceneLayers from "../picture/SceneLayers.svelte";
 import SceneNotes from "../picture/SceneNotes.svelte";
 import { sceneLayout } from "../picture/scene_layout.ts";
-import { explain } from "./explain.ts";
 import MoveButtons from "./MoveButtons.svelte";
+import MoveResult from "./MoveResult.svelte";
 import ToleranceRows from "./ToleranceRows.svelte";
 
 interface Props {
@@ -28,10 +27,9 @@ let width = $state(0);
 
 const { lesson, view, film } = $derived(lessonSession);
 const attempt = $derived(view.attempt!);
-/** The state of the members after the latest move, what that move did, and how far the attempt has come. */
-const { position, report, stage } = $derived(attempt);
+/** The state of the members after the latest move, and what that move did. */
+const { position, report } = $derived(attempt);
 const isPlaying = $derived(film.shot !== null);
-const isSolved = $derived(!isPlaying && (stage === "reached" || stage === "sizeDone"));
 
 const latestRequest = $derived(attempt.turns.filter(isMove).findLast(({ verb }) => isRequest(verb)));
 /** The client's member. The reader chooses it, and "Show me" and "Undo" move it along with the latest request. */
@@ -51,12 +49,6 @@ const scene: Scene = $derived.by(() => {
 const layout = $derived(sceneLayout(scene.frame, step, { width, isCompact: isCompactAt(width, page) }));
 /** False while the stage still shows the cluster of the previous size. */
 const hasAllMembers = $derived(scene.frame.members.length === position.members.length);
-const [result, ...reasons] = $derived.by(() => {
-  if (isPlaying) return [];
-  const nameOf = (id: string) => position.members.find((member) => member.id === id)!.name;
-  return explain(attempt, { ...phrasing(page, nameOf), text: text.moves });
-});
-const sentenceSeparator = $derived(page.language === "zh" ? "" : " ");
 
 function choose(name: string): void {
   film.skip();
@@ -81,27 +73,23 @@ function choose(name: string): void {
       {layout}
       ballot={report?.ballot ? [report.ballot] : []}
       {choice}
-      {text} />
-    {#if view.phase === "running"}
-      <MoveButtons
-        {attempt}
-        {layout}
-        {through}
-        text={text.moves}
-        onmove={(move) => lessonSession.take(move)} />
-    {/if}
+      {text}>
+      {#if view.phase === "running"}
+        <MoveButtons
+          {attempt}
+          {layout}
+          {through}
+          text={text.moves}
+          onmove={(move) => lessonSession.take(move)} />
+      {/if}
+    </SceneLayers>
   {/if}
   {#if lesson.sizes.length > 0}<ToleranceRows
       sizes={lesson.sizes}
       {attempt}
       {isPlaying}
       text={text.sizes} />{/if}
-  <p class:said={result} class:solved={isSolved} role="status" aria-busy={isPlaying} data-caption>
-    <b>
-      {#if isSolved}<span class="tick" aria-hidden="true">✓</span>{/if}{result}
-    </b>
-    {reasons.join(sentenceSeparator)}
-  </p>
+  {#if !isResultBesidePicture(page)}<MoveResult {lessonSession} {text} />{/if}
 </div>
 
 <style>
@@ -112,22 +100,5 @@ function choose(name: string): void {
 .compact {
   font-size: var(--t-sm);
   line-height: 17px;
-}
-.solved {
-  box-shadow: inset 0 0 0 2px var(--accent);
-}
-.tick {
-  margin-right: var(--s-6);
-}
-.said {
-  margin-top: var(--s-8);
-  padding: var(--s-8) var(--s-12);
-  border-radius: var(--r-md);
-  background: var(--accent-wash);
-  font-size: max(1em, var(--t-md));
-  line-height: 1.35;
-}
-b {
-  display: block;
 }
 </style>

@@ -135,10 +135,10 @@ function explainWriteToErase(report: Report, context: Context): Explanation {
 function explainResponse(line: Line, { state, words, names, text }: Context): Explanation {
   const { outcome } = line;
   const { summary } = line.request!;
-  const lineText = plain(words.line(line, names));
   if (outcome.kind === "committed" && summary.kind === "put") {
-    const sentences = [text.written(`${summary.key}=${summary.value}`), lineText];
-    const site = onlySiteThatStored(outcome.commit!.tally.parts, state.position);
+    const { count, parts } = outcome.commit!.tally;
+    const sentences = [text.written(`${summary.key}=${summary.value}`), text.committed(count, parts.length)];
+    const site = onlySiteThatStored(parts, state.position);
     return site ? [...sentences, text.ownQuorum(site)] : sentences;
   }
   if (outcome.kind === "failed" && outcome.progress.kind === "noLeader") {
@@ -148,6 +148,7 @@ function explainResponse(line: Line, { state, words, names, text }: Context): Ex
     return [timedOut, text.noQuorum(names.one(member), counts)];
   }
   const { verb, target } = state.report!.move!;
+  const lineText = plain(words.line(line, names));
   if (verb === "serializable-read") return [lineText, text.ownStore(target)];
   return [lineText, words.why(outcome, names)];
 }

@@ -52,7 +52,7 @@ const [fact, meaning] = $derived.by(() => {
     : (step.showsServers ? serversCaption : stateCaption)(frame, text.state);
   const outcome = isBusy || !isPresent ? null : lessonSession.view.latest;
   if (outcome === null) return [state, hidesQuorum ? "" : consequence];
-  const [result, detail] = outcomeWords(outcome, text.outcome);
+  const [result, detail] = outcomeWords(outcome, text.outcome, step);
   if (outcome.kind === "read" && !step.showsVersion) return [result, ""];
   return [result, detail || (state === text.state.stopped ? consequence : "")];
 });
@@ -92,23 +92,24 @@ function spanOf(words: readonly string[]): Span | null {
     <b>{fact}</b> <span class="muted">{meaning}</span>
   </p>
   {#if width > 0}
-    <SceneLayers {lessonSession} {step} {scene} {layout} ballot={isPresent ? ballot : []} {text} />
-    {#if goal !== null}
-      <div class="accent-text">
-        <Pointer
-          target={lessonSession.awaitsHint ? null : spanOf(targetsOf(goal))}
-          column={{ left: 0, right: width }}>
-          <GoalButton {lessonSession} {text} />
-        </Pointer>
+    <SceneLayers {lessonSession} {step} {scene} {layout} ballot={isPresent ? ballot : []} {text}>
+      {#if goal !== null}
+        <div class="accent-text">
+          <Pointer
+            target={lessonSession.awaitsHint ? null : spanOf(targetsOf(goal))}
+            column={{ left: 0, right: width }}>
+            <GoalButton {lessonSession} {text} />
+          </Pointer>
+        </div>
+      {/if}
+      <div class="hstack align-top muted">
+        {#each labels as { key, label, target }, at (key)}
+          <Pointer {target} column={columns[at]!}>
+            <p class="label bold ink-text balanced phrases" data-evidence={key}>{label}</p>
+          </Pointer>
+        {/each}
       </div>
-    {/if}
-    <div class="hstack align-top muted">
-      {#each labels as { key, label, target }, at (key)}
-        <Pointer {target} column={columns[at]!}>
-          <p class="label bold ink-text balanced phrases" data-evidence={key}>{label}</p>
-        </Pointer>
-      {/each}
-    </div>
+    </SceneLayers>
     {#if ballot.length > 0 && !film.shot}<BallotLines {ballot} />{/if}
   {/if}
 </div>

@@ -19,10 +19,11 @@ interface Props {
   readonly ready: readonly string[];
   /** A request or response that appears now is seen to travel. */
   readonly isMoving: boolean;
+  readonly showsTimes: boolean;
   readonly layout: SceneLayout;
   readonly text: SceneStrings;
 }
-let { scene, ready, isMoving, layout, text }: Props = $props();
+let { scene, ready, isMoving, showsTimes, layout, text }: Props = $props();
 const page = getPage();
 
 const SIGNS = { idle: "", waiting: "", stale: "", ok: "✓ ", failed: "✕ " };
@@ -41,7 +42,7 @@ const clients = $derived(
 const boxes = $derived(sideBySide(clients, layout.width));
 
 function describe(client: Client) {
-  const words = clientWords(client, scene.frame, text);
+  const words = clientWords(client, scene.frame, { text, showsTimes });
   const member = memberNameOf(scene.frame, client.member);
   const letter = ready.length > 1 ? "AB"[ready.map(longName).indexOf(member)] : undefined;
   const name = client.kind === "operator" ? text.operator : `${text.client} ${letter ?? ""}`.trim();

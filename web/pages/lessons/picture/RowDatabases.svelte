@@ -23,7 +23,7 @@ const kib = (bytes: number) => Math.round(bytes / 1024);
 </script>
 
 {#if quotaBytes !== undefined}
-  <p class="key small-label hstack spread mt-4">
+  <p class="heading small-label hstack spread mt-4">
     {text.databaseKey(kib(quotaBytes))}
     {#if databases.some(({ size }) => size?.hasAlarm)}<span class="chip dark">{text.alarm}</span>{/if}
   </p>
@@ -51,7 +51,7 @@ const kib = (bytes: number) => Math.round(bytes / 1024);
 {/if}
 
 <style>
-.key {
+.heading {
   height: 24px;
 }
 .database {

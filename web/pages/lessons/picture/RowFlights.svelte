@@ -39,11 +39,16 @@ const showsHeartbeats = $derived(
 );
 const flights = $derived(
   bundleFlights(scene.frame.flights.filter(isShown))
-    .map((bundle) => ({
+    .map((bundle, at, all) => ({
       ...bundle,
+      // In a still picture, a candidate's requests lie on top of each other, so only one has a label.
+      isCovered:
+        !film.shot &&
+        bundle.lead.kind === "vote" &&
+        all.slice(0, at).some(({ lead }) => lead.kind === "vote" && lead.from === bundle.lead.from),
       cargo: isPlain ? null : cargoOf(bundle.lead, scene, { text, words: page.text.matrix.words }),
     }))
-    .sort((a, b) => Number(a.cargo !== null) - Number(b.cargo !== null)),
+    .sort((a, b) => Number(a.cargo !== null && !a.isCovered) - Number(b.cargo !== null && !b.isCovered)),
 );
 
 function isShown({ kind, from, to, dropped, sentAtMs, deliverAtMs }: Flight): boolean {
@@ -76,10 +81,10 @@ function follow(flight: Flight, node: SVGGElement): (() => void) | void {
 {#each flights as { key, lead, cargo } (key)}
   {#if cargo}<path class="link active" d={arcOf(lead).path} />{/if}
 {/each}
-{#each flights as { key, lead, cargo } (key)}
+{#each flights as { key, lead, cargo, isCovered } (key)}
   {@const { shape, reply } = markOf(lead.kind)}
   <g aria-hidden="true" data-flight={lead.kind} {@attach (node: SVGGElement) => follow(lead, node)}>
-    {#if cargo}
+    {#if cargo && !isCovered}
       {@const label = fitLabel(cargo.label, LABEL_LENGTH_MAX)}
       {@const isLeftward = layout.xs.get(lead.to)! < layout.xs.get(lead.from)!}
       {@const half = wordWidth(label, 12) / 2 + 3}

@@ -5,6 +5,7 @@ import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import type { LogCell as Cell } from "#core/member/view/view.ts";
 import { getPage } from "#web/app/page.svelte.ts";
+import { wordWidth } from "#web/kit/geometry/text_fit.ts";
 import { describeFold, shortCommand, SIGNS } from "#web/watch/log/entry_words.ts";
 import LogCell from "#web/watch/log/LogCell.svelte";
 import LogFold from "#web/watch/log/LogFold.svelte";
@@ -29,7 +30,9 @@ const page = getPage();
 /** What a screen reader is told for each `safety` of an entry, which says how far the entry has come. */
 const STATES = { memory: "writing", disk: "stored", committed: "committed", applied: "committed" } as const;
 /** In the drawing's own units, before it is enlarged. */
-const [ROW_HEIGHT, GAP, TERM_WIDTH, LETTER_WIDTH] = [22, 2, 13, 6];
+const [ROW_HEIGHT, GAP, LETTER_WIDTH] = [22, 2, 6];
+/** The room for a term of one digit, as "t2" and as "term 2". */
+const TERM_WIDTHS = { short: 17, spelled: 40 };
 /** A narrower cell has a sign in place of a word such as "empty". */
 const WORD_WIDTH_MIN = 52;
 const WIDE_ZOOM = 1.35;
@@ -37,6 +40,24 @@ const WIDE_ZOOM = 1.35;
 const { matrix } = $derived(page.text);
 const zoom = $derived(layout.isCompact ? 1 : WIDE_ZOOM);
 const size = $derived({ width: layout.slotWidth / zoom - GAP, height: ROW_HEIGHT - GAP });
+/** The word "term" is spelled out if every command still fits beside it. */
+const spellsTerm = $derived(
+  table.logs.every(({ slots }) =>
+    slots.every(
+      (slot) =>
+        slot.kind !== "entry" ||
+        TERM_WIDTHS.spelled + wordWidth(entryWords(slot.cell, frame, matrix.words), 13) + LETTER_WIDTH <=
+          size.width,
+    ),
+  ) && size.width >= 2 * TERM_WIDTHS.spelled,
+);
+
+function termBoxOf({ term }: Cell) {
+  const extra = (`${term}`.length - 1) * LETTER_WIDTH;
+  return spellsTerm
+    ? { label: `${text.picture.term} ${term}`, width: TERM_WIDTHS.spelled + extra }
+    : { label: `t${term}`, width: TERM_WIDTHS.short + extra };
+}
 
 function commandOf(cell: Cell, member: MemberId): string {
   if (cell.internal && size.width < WORD_WIDTH_MIN) return SIGNS[cell.internal.kind];
@@ -44,7 +65,7 @@ function commandOf(cell: Cell, member: MemberId): string {
   const isSaving =
     cell.safety === "memory" && frame.members.some(({ id, disk }) => id === member && disk?.slowMs);
   const command = isSaving ? text.picture.saving : entryWords(cell, frame, matrix.words);
-  return shortCommand(command, [], Math.floor((size.width - TERM_WIDTH) / LETTER_WIDTH));
+  return shortCommand(command, [], Math.floor((size.width - termBoxOf(cell).width) / LETTER_WIDTH));
 }
 
 function describeLog({ id, slots }: DrawnLog): string {
@@ -89,7 +110,7 @@ function describe(slot: Slot): string {
               cell={slot.cell}
               command={commandOf(slot.cell, id)}
               {size}
-              isInline />
+              termBox={termBoxOf(slot.cell)} />
           {:else}<LogFold fold={slot} {size} isInline />{/if}
           {#if row === decidingRow}
             <rect class="halo" x="2" y="2" width={size.width - 4} height={size.height - 4} rx="3" />
@@ -124,7 +145,7 @@ svg {
   fill: var(--violation-wash);
   stroke: var(--violation);
 }
-.lost :global(text.cell-term) {
+.lost :global(.log-cell text:is(.cell-term, .cell-op)) {
   fill: var(--violation-ink);
 }
 </style>

@@ -2,14 +2,16 @@
 // The drawing of a step with a cluster. From top to bottom: clients, members, logs and stores. Each layer keeps its
 // height throughout the step, so the controls under it stay where they are.
 import type { ElectionLine } from "#core/cluster/account/lines.ts";
+import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import type { LessonStep } from "#core/teaching/lessons/mod.ts";
 import type { Scene } from "#core/teaching/lessons/scene/scene.ts";
 import { getPage } from "#web/app/page.svelte.ts";
+import type { Snippet } from "svelte";
 import type { LearnStrings } from "../en.ts";
 import type { LessonSession } from "../lesson_session.svelte.ts";
 import { logRowCount } from "./compact.ts";
 import { isLost } from "./groups.ts";
-import { atTheVote, logTable } from "./log_table.ts";
+import { atTheVote, logTable, unawareOfCommit } from "./log_table.ts";
 import MemberRow from "./MemberRow.svelte";
 import RowClients from "./RowClients.svelte";
 import RowDatabases from "./RowDatabases.svelte";
@@ -27,8 +29,10 @@ interface Props {
   readonly ballot: readonly ElectionLine[];
   readonly choice?: ClientChoice | null;
   readonly text: LearnStrings;
+  /** The buttons or labels that point at the drawing. The logs' key comes after them, out of their way. */
+  readonly children: Snippet;
 }
-let { lessonSession, step, scene, layout, ballot, choice = null, text }: Props = $props();
+let { lessonSession, step, scene, layout, ballot, choice = null, text, children }: Props = $props();
 const page = getPage();
 
 const { frame } = $derived(scene);
@@ -61,7 +65,10 @@ const key = $derived.by(() => {
   if (slots.some(({ kind }) => kind === "fold")) return page.text.matrix.signs.fold;
   // Beside the conclusion, a small screen has room only for the rare signs.
   if (phase === "revealed" && layout.isCompact && shows.keys.length > 1) return "";
-  if (cells.some(({ safety }) => safety === "disk")) return text.scene.key.dashed;
+  if (cells.some(({ safety }) => safety === "disk")) {
+    const names = unawareOfCommit(table!).map((id) => memberNameOf(frame, id));
+    return names.length > 0 ? text.scene.key.unaware(names) : text.scene.key.dashed;
+  }
   return cells.some(({ internal }) => internal?.kind === "noOp") ? text.scene.key.noOp : "";
 });
 </script>
@@ -70,6 +77,7 @@ const key = $derived.by(() => {
   {#if shows.clients}<RowClients
       {scene}
       ready={shows.clients}
+      showsTimes={step.showsTimes}
       isMoving={film.shot !== null}
       {layout}
       text={text.scene} />{/if}
@@ -88,20 +96,22 @@ const key = $derived.by(() => {
   {#if table}<RowLogs {table} {frame} {acknowledged} {layout} {text} />{/if}
   <RowStores {scene} {step} {layout} text={text.scene} />
   {#if shows.gauge === "database"}<RowDatabases {scene} {layout} text={text.picture} />{/if}
-  {#if table && (key || phase !== "revealed")}<p
-      class="key muted nowrap"
-      style:margin-left="{layout.firstSlotLeft}px">
-      {key}
-    </p>{/if}
 </div>
+{@render children()}
+{#if table && (key || phase !== "revealed")}<p
+    class="key muted no-shrink"
+    style:margin-left="{layout.firstSlotLeft}px">
+    {key}
+  </p>{/if}
 
 <style>
 .layers {
   isolation: isolate;
 }
 .key {
-  height: 1.4em;
+  min-height: 1.4em;
+  margin-top: var(--s-2);
   font-size: max(0.82em, var(--t-2xs));
-  line-height: 1.6;
+  line-height: 1.4;
 }
 </style>

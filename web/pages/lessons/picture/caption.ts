@@ -3,7 +3,7 @@
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { answersTo, quorumIn } from "#core/cluster/frame/quorum.ts";
 import { isUp, isVoter, splitLeaders, workingLeader } from "#core/cluster/frame/reading.ts";
-import type { Outcome } from "#core/teaching/lessons/mod.ts";
+import type { LessonStep, Outcome } from "#core/teaching/lessons/mod.ts";
 import type { Caption, LearnStrings } from "../en.ts";
 
 export function stateCaption(frame: ClusterFrame, text: LearnStrings["state"]): Caption {
@@ -46,10 +46,13 @@ export function serversCaption({ members }: ClusterFrame, text: LearnStrings["st
 export function outcomeWords(
   outcome: Outcome,
   text: LearnStrings["outcome"],
+  { showsTimes }: Pick<LessonStep, "showsTimes">,
 ): readonly [...Caption, short: string] {
   switch (outcome.kind) {
     case "written":
-      return [text.written(outcome.pair, outcome.ms), "", `OK, ${outcome.ms} ms`];
+      return showsTimes
+        ? [text.writtenIn(outcome.pair, outcome.ms), "", `OK, ${outcome.ms} ms`]
+        : [text.written(outcome.pair), "", "OK"];
     case "read": {
       const found = outcome.pair ?? text.nothing;
       return [text.read(found), outcome.version === 0 ? "" : text.version(outcome.version), found];

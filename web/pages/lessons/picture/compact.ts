@@ -14,6 +14,11 @@ export function isCompactAt(width: number, { phone }: Page): boolean {
   return width < WIDE_WIDTH_MIN || phone || lowWindow.current;
 }
 
+/** A short laptop screen has no room for the result of a move under the picture, but has some under the story. */
+export function isResultBesidePicture({ phone }: Page): boolean {
+  return !phone && shortWindow.current;
+}
+
 /** The rows that are reserved for logs that grow. Where free moves need the room, the logs fold first. */
 export function logRowCount({ moves }: LessonStep): number {
   if (moves === null) return 3;

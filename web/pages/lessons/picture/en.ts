@@ -11,7 +11,7 @@ export const sceneEn = {
   watch: (key: string, revision: number) => revision > 0 ? `watch from revision ${revision}` : `watch ${key}`,
   ifUnchanged: (pair: string) => `${pair} if unchanged`,
   ifAbsent: (pair: string, key: string) => `${pair} if no ${key}`,
-  written: (ms: number) => `OK in ${ms} ms`,
+  writtenIn: (ms: number) => `OK in ${ms} ms`,
   got: (pair: string, isStale: boolean) => `got ${pair}${isStale ? ", stale" : ""}`,
   notFound: "no such key",
   notWritten: "not written",
@@ -34,7 +34,11 @@ export const sceneEn = {
   noLease: "no lease",
   kept: (first: number, last: number) => first === last ? `revision ${last}` : `revisions ${first}–${last}`,
   key: {
-    dashed: "Dashed: not known to be committed.",
+    dashed: "Dashed: this member does not know if it is committed.",
+    unaware: (names: readonly string[]) =>
+      `Dashed: ${names.length > 2 ? `${names.length} members` : names.join(" and ")} ${
+        names.length === 1 ? "does" : "do"
+      } not know it is committed.`,
     noOp: "A new leader adds an empty entry.",
     lost: "Red: acknowledged, and lost.",
   },

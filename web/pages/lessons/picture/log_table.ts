@@ -90,3 +90,16 @@ export function atTheVote(frame: ClusterFrame, { member: candidate, last }: Elec
   });
   return { ...frame, members };
 }
+
+/** The members with a dashed entry. Empty unless another member's log shows each such entry as committed. */
+export function unawareOfCommit({ logs }: LogTable): readonly MemberId[] {
+  const copies = logs.flatMap(({ id, slots }) =>
+    slots.flatMap((slot) => slot.kind === "entry" ? { id, cell: slot.cell } : [])
+  );
+  const committed = copies.filter(({ cell }) => cell.safety === "committed" || cell.safety === "applied");
+  const dashed = copies.filter(({ cell }) => cell.safety === "disk");
+  const areCommitted = dashed.every(({ cell: { index, term } }) =>
+    committed.some(({ cell }) => cell.index === index && cell.term === term)
+  );
+  return areCommitted ? [...new Set(dashed.map(({ id }) => id))] : [];
+}

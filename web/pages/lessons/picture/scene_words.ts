@@ -25,12 +25,18 @@ export function withoutFolder(text: string): string {
   return text.replace(/^\/[^/=]+\/(?=[^=])/, "");
 }
 
-export function clientWords(client: Client, frame: ClusterFrame, text: SceneStrings): ClientWords {
+interface Wording {
+  readonly text: SceneStrings;
+  readonly showsTimes: boolean;
+}
+
+export function clientWords(client: Client, frame: ClusterFrame, wording: Wording): ClientWords {
+  const { text } = wording;
   if (client.kind === "idle") return { request: "", response: text.idle, state: "idle" };
   if (client.kind === "watcher") {
     return { request: text.watch(withoutFolder(client.key), client.fromRevision), ...eventsOf(client, text) };
   }
-  return { request: requestWords(client.operation.request, frame, text), ...responseOf(client, text) };
+  return { request: requestWords(client.operation.request, frame, text), ...responseOf(client, wording) };
 }
 
 /** As in etcdctl, where that is short. */
@@ -70,14 +76,14 @@ function requestWords(request: ClientRequest, frame: ClusterFrame, text: SceneSt
   }
 }
 
-function responseOf({ operation, staleRead }: Caller, text: SceneStrings): Response {
+function responseOf({ operation, staleRead }: Caller, { text, showsTimes }: Wording): Response {
   if (operation.response === null) return { state: "waiting", response: text.waiting };
   const outcome = outcomeOf({ kind: "answered", operation });
   switch (outcome?.kind) {
     case "failed":
       return { state: "failed", response: errorWords(outcome, text) };
     case "written":
-      return { state: "ok", response: text.written(outcome.ms) };
+      return { state: "ok", response: showsTimes ? text.writtenIn(outcome.ms) : "OK" };
     case "read":
       if (outcome.pair === null) return { state: "ok", response: text.notFound };
       return {

@@ -13,7 +13,7 @@ export const sceneZh: SceneStrings = {
   watch: (key, revision) => revision > 0 ? `从修订版本 ${revision} 起监听` : `监听 ${key}`,
   ifUnchanged: (pair) => `没变过就写 ${pair}`,
   ifAbsent: (pair, key) => `无 ${key} 则 ${pair}`,
-  written: (ms) => `成功，${ms} ms`,
+  writtenIn: (ms) => `成功，${ms} ms`,
   got: (pair, isStale) => `读到${isStale ? "旧值" : ""} ${pair}`,
   notFound: "没有这个键",
   notWritten: "未写入",
@@ -36,7 +36,9 @@ export const sceneZh: SceneStrings = {
   noLease: "没有租约",
   kept: (first, last) => `修订版本 ${first === last ? last : `${first}–${last}`}`,
   key: {
-    dashed: "虚线：尚不知是否已提交。",
+    dashed: "虚线：该成员还不知道它是否已提交。",
+    unaware: (names) =>
+      `虚线：${names.length > 2 ? `${names.length} 个成员` : `${names.join(" 和 ")} `}还不知道它已提交。`,
     noOp: "新领导者会先写一个空条目。",
     lost: "红色：已确认，却丢失了。",
   },

@@ -2,6 +2,7 @@
 // Clusters of several sizes side by side, each with what its client saw.
 import type { SizeState } from "#core/teaching/lessons/course/size_comparison.ts";
 import type { Outcome } from "#core/teaching/lessons/mod.ts";
+import { toleratedFailures } from "#core/member/raft/quorum.ts";
 import type { LearnStrings } from "../en.ts";
 import SizeRing from "./SizeRing.svelte";
 
@@ -11,10 +12,20 @@ interface Props {
   readonly showsCopies: boolean;
   /** Under load, the writes that wait in each cluster, and the most that ever do in any. */
   readonly load: { readonly waiting: readonly number[]; readonly waitingMax: number } | null;
+  /** Each cluster is drawn with the fewest failures that stop it. */
+  readonly showsOutage: boolean;
   readonly text: LearnStrings;
 }
-let { states, showsCopies, load, text }: Props = $props();
+let { states, showsCopies, load, showsOutage, text }: Props = $props();
 const words = $derived(text.sizes);
+
+function inOutage(state: SizeState): SizeState {
+  const downCount = toleratedFailures(state.roles.length) + 1;
+  // The last members, so that the failures are not all in one zone.
+  const members = [...state.roles.keys()].slice(0, -downCount);
+  const roles = state.roles.map((_, at) => (members.includes(at) ? "follower" : "stopped"));
+  return { ...state, roles, sides: [{ members, isQuorum: false }], requests: [] };
+}
 
 function conditionOf({ sides }: SizeState): string {
   const counts = sides.map(({ members }) => members.length);
@@ -42,7 +53,7 @@ function responseText(outcome: Outcome | null, side: string | undefined): string
 }
 </script>
 
-{#each states as state, at (at)}
+{#each showsOutage ? states.map(inOutage) : states as state, at (at)}
   <div class="cluster text-center can-shrink" data-size={state.roles.length}>
     <p class="bold">{words.members(state.roles.length)}</p>
     <SizeRing {state} {showsCopies} label={describe(state)} />
@@ -50,6 +61,9 @@ function responseText(outcome: Outcome | null, side: string | undefined): string
     {#if load}
       <div class="backlog" style:--share={load.waiting[at]! / load.waitingMax}></div>
       <p class="bold">{words.backlog(load.waiting[at]!)}</p>
+    {:else if showsOutage}<p class="bold">
+        ✕ {words.outage(state.roles.length - state.sides[0]!.members.length)}
+      </p>
     {:else}
       <p class="status">
         {#each state.requests as { member, outcome } (member)}

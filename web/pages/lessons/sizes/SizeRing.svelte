@@ -75,7 +75,7 @@ const wall = $derived(`M${(ring[1]!.x + ring[2]!.x) / 2} -66V66`);
           class="selected-halo"
           r={RADIUS + 6} />{/if}
       <DiscFace radius={RADIUS} outline={drawn} />
-      <text class="disc-number text-middle" class:stopped={isStopped} y="8" font-size="22">{at + 1}</text>
+      <text class="disc-number text-middle" class:stopped={isStopped} y="7" font-size="19">#{at + 1}</text>
       <RoleBadge role={drawn} x={RADIUS * 0.85} y={-RADIUS * 0.85} scale={1} />
     </g>
   {/each}

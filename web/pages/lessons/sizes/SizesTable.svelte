@@ -38,6 +38,7 @@ const load = $derived.by(() => {
   return { waiting, waitingMax: Math.max(1, ...earlier, ...backlogs.flat()) };
 });
 const showsCopies = $derived(load !== null || recordings[0]!.result.kind === "latency");
+const showsOutage = $derived(goalCount > 0 && recordings[0]!.result.kind === "downtime");
 const rows = $derived(
   lesson.steps.slice(0, stepIndex + 1).flatMap(({ goals, texts }, index) =>
     goals.flatMap(({ id }, at) => {
@@ -72,7 +73,7 @@ function lookOf(result: SizeResult | undefined): "works" | "stops" | null {
 
 <div class="clusters hstack stretch relative" aria-live="polite" aria-busy={playing}>
   {#if view.isNewCluster}<p class="fresh accent-text bold" data-new-cluster>{text.newClusters}</p>{/if}
-  <SizeClusters {states} {showsCopies} {load} {text} />
+  <SizeClusters {states} {showsCopies} {load} {showsOutage} {text} />
 </div>
 <table class="full-width text-center" data-sizes>
   <thead>

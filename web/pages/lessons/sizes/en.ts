@@ -20,6 +20,7 @@ export const sizesEn = {
   zone: (name: string, count: number) => `${count} in zone ${name}`,
   copies: (count: number) => `${count} copies`,
   backlog: (count: number) => `${count} waiting`,
+  outage: (count: number) => `${count} down: stops`,
   keepsUp: "keeps up",
   fallsBehind: "falls behind",
   verdict: "Run three or five members.",

@@ -22,6 +22,7 @@ export const sizesZh: typeof sizesEn = {
   zone: (name, count) => `可用区 ${name} 有 ${count} 个`,
   copies: (count) => `发 ${count} 份`,
   backlog: (count) => `积压 ${count} 次`,
+  outage: (count) => `坏 ${count} 个就停`,
   keepsUp: "跟得上",
   fallsBehind: "跟不上",
   verdict: "用三个或五个成员。",

@@ -10,28 +10,31 @@ import Icon from "#web/kit/Icon.svelte";
 import { queryOf } from "#web/pages/sizing/link.ts";
 import { inZones } from "#web/pages/sizing/zone_words.ts";
 import { type Snippet, tick, untrack } from "svelte";
+import type { LearnStrings } from "../en.ts";
+import HelpButtons from "../HelpButtons.svelte";
 import type { CourseProgress } from "../progress.svelte.ts";
 import { takesFocus } from "../takes_focus.ts";
 import { briefOf, lastAttempt, saveAttempt } from "./attempts.ts";
 import { BriefPlay, type Scene } from "./brief_play.svelte.ts";
-import type { YourTurnStrings } from "./en.ts";
 import NeedList from "./NeedList.svelte";
 import SiteBox from "./SiteBox.svelte";
-import { sceneCaption, whyText } from "./why.ts";
+import { hintText, sceneCaption, whyText } from "./why.ts";
 import WriteStrip from "./WriteStrip.svelte";
 
 interface Props {
   /** Read once. Use `{#key}` to open another brief. */
   readonly id: BriefId;
   readonly progress: CourseProgress;
-  readonly strings: YourTurnStrings;
+  readonly learnText: LearnStrings;
+  /** The address of the next lesson, for a reader who would rather go on. */
+  readonly nextLesson: string;
   /** The ways to go on from a solved brief. The last lesson can run only a design that survives a site. */
   readonly onward: Snippet<[canRun: boolean]>;
 }
-let { id, progress, strings, onward }: Props = $props();
+let { id, progress, learnText, nextLesson, onward }: Props = $props();
 const page = getPage();
 const brief = untrack(() => briefOf(id));
-const text = $derived(brief.latency === null ? inZones(strings) : strings);
+const text = $derived(brief.latency === null ? inZones(learnText.yourTurn) : learnText.yourTurn);
 const play = new BriefPlay({
   brief,
   saved: untrack(() => lastAttempt(progress, { id, brief })),
@@ -40,6 +43,8 @@ const play = new BriefPlay({
 });
 $effect(() => () => play.stop());
 const { scene, verdict, refusal } = $derived(play);
+const isOpen = $derived(verdict === null || !isSolved(verdict));
+let isHinted = $state(false);
 let stage: HTMLElement | undefined = $state();
 let end: HTMLElement | undefined = $state();
 
@@ -53,6 +58,18 @@ async function onverdict(attempt: Attempt, judgement: Judgement): Promise<void> 
 function tryToBreak(): void {
   play.tryToBreak();
   if (play.verdict === null) reveal(stage);
+}
+
+async function help(): Promise<void> {
+  if (isHinted) play.followAdvice();
+  isHinted = true;
+  await tick();
+  reveal(play.isPlaying ? stage : end);
+}
+
+function startOver(): void {
+  isHinted = false;
+  play.startOver();
 }
 
 function reveal(part: HTMLElement | undefined): void {
@@ -98,7 +115,7 @@ async function openInWatch({ recording }: Scene): Promise<void> {
   <section class="end" bind:this={end}>
     {#if verdict}
       <h2 class="balanced" tabindex="-1" aria-describedby="why">{text.titles[verdict.kind]}</h2>
-      <p id="why" class="sub"><CodeText text={whyText(verdict, { brief, text })} /></p>
+      <p id="why" class="sub"><CodeText text={whyText(verdict, { brief, advice: play.advice, text })} /></p>
     {/if}
     <div class="actions hstack wrap gap-8">
       {#if verdict && isSolved(verdict)}
@@ -124,6 +141,18 @@ async function openInWatch({ recording }: Scene): Promise<void> {
           <button type="button" class="btn big" onclick={() => play.giveUp()}>{text.cannot}</button>
         {/if}
       {/if}
+    </div>
+    <div class="help flex-column">
+      <HelpButtons
+        hint={isHinted && isOpen ? hintText(play.design, { brief, text }) : null}
+        canUndo={play.canUndo}
+        canReset={play.canStartOver}
+        onundo={() => play.undo()}
+        onreset={startOver}
+        onhelp={isOpen ? help : null}
+        text={learnText}>
+        {#if isOpen}<a class="minor leave hstack" href={nextLesson}>{text.leave}</a>{/if}
+      </HelpButtons>
     </div>
   </section>
 </div>
@@ -165,6 +194,19 @@ async function openInWatch({ recording }: Scene): Promise<void> {
 .end h2 {
   font-size: var(--t-2xl);
   line-height: var(--lh-2xl);
+}
+/* The hint comes under its button on a phone too, where the page grows downwards. */
+.help :global([data-hint]) {
+  order: 1;
+}
+.help :global(:where(.minor)) {
+  min-height: 44px;
+  color: var(--accent);
+  font-size: var(--t-md);
+  white-space: nowrap;
+}
+.leave {
+  margin-left: auto;
 }
 #why {
   margin: var(--s-2) 0 var(--s-12);

@@ -91,6 +91,7 @@ async function change(by: 1 | -1): Promise<void> {
             <circle r="28" /><path transform="scale(0.85) rotate(45)" d={WRENCH} />
           </svg>
         {:else}<MemberFace role={member.role} term={member.term!} />{/if}
+        {#if member !== null}<span class="remove centered"><Icon name="minus" size={14} /></span>{/if}
         <span class="label {member?.role === 'stopped' ? 'bold' : 'sub'}">{member?.label}</span>
       </button>
     {/each}
@@ -160,6 +161,17 @@ button {
 }
 button:hover .free {
   background: var(--accent-wash);
+}
+.remove {
+  position: absolute;
+  top: -2px;
+  left: calc(50% - var(--face) / 2 - 8px);
+  width: 20px;
+  height: 20px;
+  border: 1px solid var(--accent);
+  border-radius: 50%;
+  color: var(--accent);
+  background: var(--panel);
 }
 .wrench {
   width: var(--face);

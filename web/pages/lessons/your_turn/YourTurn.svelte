@@ -76,7 +76,7 @@ function otherBrief(present: number): BriefId {
           {words.unknown(PUZZLE_SEEDS.max)}
         </p>{/if}
       {#if progress.error}<p class="warn mb-12">{text.notKept(progress.error.text)}</p>{/if}
-      <BriefBoard {id} {progress} strings={words} {onward} />
+      <BriefBoard {id} {progress} learnText={text} nextLesson={ownCluster} {onward} />
       {#if id[0] === "seed"}<p class="sub mt-24">{words.seed(id[1])}</p>{/if}
       {#if earlier}
         <details class="mt-24">

@@ -1,6 +1,7 @@
 // The state of one brief's board: the design, and the play that tries it against each need in turn.
 
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
+import { type Advice, adviceFor, changed } from "#core/teaching/sizing/briefs/advice.ts";
 import { type Brief, type Design, leastDesign, sizeOf } from "#core/teaching/sizing/briefs/brief.ts";
 import { type Attempt, isAllowed, judge, type Judgement } from "#core/teaching/sizing/briefs/judge.ts";
 import { recordTrial, type TrialRecording } from "#core/teaching/sizing/briefs/trial_recording.ts";
@@ -37,6 +38,8 @@ export class BriefPlay {
   markedCount = $state(0);
   /** Null until the play has ended. */
   verdict: Judgement | null = $state.raw(null);
+  /** The designs before each change, oldest first. */
+  #earlier: readonly Design[] = $state.raw([]);
   readonly #settings: PlaySettings;
   readonly #recordings = new WeakMap<Trial, TrialRecording>();
   #judgement: Judgement | null = $state.raw(null);
@@ -58,11 +61,41 @@ export class BriefPlay {
     return this.#judgement !== null && this.verdict === null;
   }
 
+  get advice(): Advice {
+    return adviceFor(this.#settings.brief, this.design);
+  }
+
+  get canUndo(): boolean {
+    return this.#earlier.length > 0;
+  }
+
+  get canStartOver(): boolean {
+    return this.#judgement !== null || `${this.design}` !== `${leastDesign(this.#settings.brief)}`;
+  }
+
   /** Adds or removes a member. */
   change(site: number, step: 1 | -1): void {
     if (sizeOf(this.design) + step > MEMBER_COUNT_MAX) return void (this.refusal = "clusterFull");
-    this.design = this.design.with(site, this.design[site]! + step);
+    this.#changeTo(this.design.with(site, this.design[site]! + step));
+  }
+
+  undo(): void {
+    if (!this.canUndo) return;
+    this.design = this.#earlier.at(-1)!;
+    this.#earlier = this.#earlier.slice(0, -1);
     this.#clear();
+  }
+
+  startOver(): void {
+    if (this.canStartOver) this.#changeTo(leastDesign(this.#settings.brief));
+  }
+
+  followAdvice(): void {
+    const { advice } = this;
+    if (advice.kind === "concede") this.giveUp();
+    else if (advice.kind !== "test") this.#changeTo(changed(this.design, advice));
+    else if (this.isPlaying) this.skip();
+    else this.tryToBreak();
   }
 
   tryToBreak(): void {
@@ -95,6 +128,12 @@ export class BriefPlay {
 
   stop(): void {
     clearTimeout(this.#timer);
+  }
+
+  #changeTo(design: Design): void {
+    if (`${design}` !== `${this.design}`) this.#earlier = [...this.#earlier, this.design];
+    this.design = design;
+    this.#clear();
   }
 
   #clear(): void {

@@ -94,10 +94,32 @@ export const yourTurnEn = {
   fast: (ms: number, isUpgrade: boolean) =>
     `A write takes ${ms} ms${isUpgrade ? ", even during an upgrade" : ""}.`,
   alone: "No failure has to be survived.",
+  rules: {
+    stops: (advice: string) => `More than half must be left. ${advice}`,
+    slow: (advice: string) => `A write waits for the nearest majority. ${advice}`,
+  },
   advice: {
-    stops: "More than half must be left. Add or move members.",
-    slow: "A write waits for the nearest majority.",
-    possible: "Place some members, and see what breaks them.",
+    add: "Add members.",
+    remove: "Remove members: fewer can do it.",
+    move: "You have enough members, but some must move.",
+    addAndMove: "You need more members, and some must move.",
+    removeAndMove: "Fewer members can do it, but some must move.",
+    test: "Your design looks ready. Try to break it.",
+    concede: "Can any design meet this brief?",
+  },
+  hints: {
+    size: (size: number, step: string) => `This brief takes ${members(size)}. ${step}`,
+    crowded: (site: string, step: string) =>
+      `Losing site ${site} would take out at least half of your members. ${step}`,
+    add: (site: string) => `Add one to site ${site}.`,
+    remove: (site: string) => `Remove one from site ${site}.`,
+    move: (from: string, to: string) => `Move one from site ${from} to site ${to}.`,
+    concede: {
+      sites: "Can each of two sites have less than half of the members? If not, it cannot be done.",
+      machines: "Do these machines ever leave a majority after the worst failure? If not, it cannot be done.",
+      latency:
+        "Can a majority be near the leader, and still survive these failures? If not, it cannot be done.",
+    },
   },
   wasteful: (size: number) => `You can meet this brief with fewer than ${members(size)}.`,
   leaderMoves: (site: string, { ms, isTooSlow }: { ms: number; isTooSlow: boolean }) =>
@@ -112,6 +134,7 @@ export const yourTurnEn = {
       "A write that fast needs a quorum near the leader, and no placement has that and also survives these failures.",
   },
   next: "Next brief",
+  leave: "Skip to the next lesson",
   run: "Run your design",
   sizing: "Analyse this design",
   earlier: "What you wrote about sizing in “Explain it”",

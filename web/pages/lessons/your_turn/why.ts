@@ -1,8 +1,9 @@
 // The sentences of a brief's board: what is being played, why a need got its mark, and what the verdict means.
 
-import { placedMembers, voterCountOf } from "#core/cluster/sites/placement.ts";
-import type { Brief } from "#core/teaching/sizing/briefs/brief.ts";
-import { type Judgement, worstLeader } from "#core/teaching/sizing/briefs/judge.ts";
+import { placedMembers, siteLetter, voterCountOf } from "#core/cluster/sites/placement.ts";
+import { type Advice, adviceFor } from "#core/teaching/sizing/briefs/advice.ts";
+import { type Brief, type Design, sizeOf } from "#core/teaching/sizing/briefs/brief.ts";
+import { type Judgement, obstacleOf, worstLeader } from "#core/teaching/sizing/briefs/judge.ts";
 import type { Trial } from "#core/teaching/sizing/briefs/trials.ts";
 import { quorumOf } from "#core/teaching/sizing/losses.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
@@ -30,13 +31,14 @@ export function whyMarked({ placement }: Description, trial: Trial, text: YourTu
 /** The line under the verdict. Text between backticks is code. */
 export function whyText(
   judgement: Judgement,
-  { brief, text }: { brief: Brief; text: YourTurnStrings },
+  { brief, advice, text }: { brief: Brief; advice: Advice; text: YourTurnStrings },
 ): string {
   switch (judgement.kind) {
     case "possible":
+      return text.advice[advice.kind];
     case "stops":
     case "slow":
-      return text.advice[judgement.kind];
+      return text.rules[judgement.kind](text.advice[advice.kind]);
     case "impossible":
       return text.obstacles[judgement.obstacle];
     case "wasteful":
@@ -47,4 +49,18 @@ export function whyText(
       return text.leaderMoves(site, { ms: writeMs, isTooSlow: writeMs > brief.latency.writeMsMax });
     }
   }
+}
+
+/** The next step from this design, and the reason for it. */
+export function hintText(design: Design, { brief, text }: { brief: Brief; text: YourTurnStrings }): string {
+  const { hints } = text;
+  const advice = adviceFor(brief, design);
+  if (advice.kind === "concede") return hints.concede[obstacleOf(brief)];
+  if (advice.kind === "test") return text.advice.test;
+  const { from, to, size } = advice;
+  if (from === null) return hints.size(size, hints.add(siteLetter(to!)));
+  const step = to === null ? hints.remove(siteLetter(from)) : hints.move(siteLetter(from), siteLetter(to));
+  const losesSite = brief.needs.some((need) => need === "site" || need === "site+member");
+  const isCrowded = losesSite && 2 * design[from]! >= sizeOf(design);
+  return isCrowded ? hints.crowded(siteLetter(from), step) : hints.size(size, step);
 }
