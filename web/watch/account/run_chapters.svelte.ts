@@ -19,7 +19,7 @@ export class RunChapters {
   readonly #session: Session;
 
   readonly account: Account = $derived.by(() => {
-    const { logFrame: _redrawn, player } = this.#session;
+    const { accountFrame: _redrawn, player } = this.#session;
     return accountOf(player.lane);
   });
 
@@ -41,7 +41,7 @@ export class RunChapters {
 
   /** The index of the chapter at the playhead. */
   readonly current: number = $derived.by(() => {
-    const { logFrame: _redrawn, player, panels } = this.#session;
+    const { accountFrame: _redrawn, player, panels } = this.#session;
     const { hasFuture, frame: { clock } } = player.lane.cluster;
     // A live member can report an action ahead of the page's clock.
     const ms = player.pastMs ?? (hasFuture || clock.paused ? this.#presentMs : Infinity);

@@ -123,8 +123,11 @@ const primary = $derived.by(() => {
   <Later>
     <Boundary>
       <Stage form={tab === "stage" ? "phone" : "strip"}>
-        {#snippet children(layout)}
-          {#if source && tab === "stage"}{@render source.overStage(layout)}{/if}
+        {#snippet children(layout, { words })}
+          {#if source && tab === "stage"}{@render source.overStage(
+              layout,
+              words.map(({ box }) => box),
+            )}{/if}
           {#if !hasHeadline}<Notice />{/if}
         {/snippet}
       </Stage>

@@ -54,7 +54,10 @@ const form = $derived.by((): StageForm => {
       {#snippet children(layout, box)}
         {#if isIntro}<FirstRun {layout} width={box.width} height={box.height} />
         {/if}
-        {#if source}{@render source.overStage(layout)}{:else}<Notice />{/if}
+        {#if source}{@render source.overStage(
+            layout,
+            box.words.map((word) => word.box),
+          )}{:else}<Notice />{/if}
       {/snippet}
     </Stage>
   </Boundary>

@@ -2,7 +2,7 @@
 // branches and no inspector.
 
 import type { Snippet } from "svelte";
-import type { RingLayout } from "#web/kit/geometry/ring_layout.ts";
+import type { Area, RingLayout } from "#web/kit/geometry/ring_layout.ts";
 
 export interface Source {
   /** In the top bar, in place of the quorum and the cluster's options. */
@@ -13,5 +13,5 @@ export interface Source {
   readonly footnote: Snippet;
   /** In the inspector's place. */
   readonly panel: Snippet;
-  readonly overStage: Snippet<[RingLayout]>;
+  readonly overStage: Snippet<[layout: RingLayout, taken: readonly Area[]]>;
 }

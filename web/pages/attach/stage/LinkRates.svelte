@@ -2,14 +2,19 @@
 // At real speed messages are too fast to be drawn in flight: a link shows the rate of each kind.
 import type { LinkCut } from "#core/cluster/network/links.ts";
 import { isHollow, markOf, shapePath } from "#web/kit/geometry/marks.ts";
-import type { RingLayout } from "#web/kit/geometry/ring_layout.ts";
+import type { Area, RingLayout } from "#web/kit/geometry/ring_layout.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getAttachment } from "../connection/attachment.svelte.ts";
 import { placeRateLabels, type RatedLink } from "./link_figures.ts";
 import { type Rate, ratesOn } from "./link_rates.ts";
 import { getWords } from "../words.svelte.ts";
 
-let { layout, cuts }: { readonly layout: RingLayout; readonly cuts: readonly LinkCut[] } = $props();
+interface Props {
+  readonly layout: RingLayout;
+  readonly cuts: readonly LinkCut[];
+  readonly taken: readonly Area[];
+}
+let { layout, cuts, taken }: Props = $props();
 const page = getPage();
 const attachment = getAttachment();
 const words = getWords();
@@ -38,7 +43,7 @@ const formatRate = ({ perSecond }: Rate) =>
   `${words.figure(
     perSecond < 9.95 ? Math.max(Math.round(perSecond * 10), 1) / 10 : Math.round(perSecond),
   )}/s`;
-const figures = $derived(placeRateLabels(links, { layout, formatRate }));
+const figures = $derived(placeRateLabels(links, { layout, formatRate, taken }));
 </script>
 
 <svg class="full-width click-through">

@@ -2,7 +2,7 @@
 // Watch, with an attached cluster as its source.
 import { onMount, untrack } from "svelte";
 import { getPage } from "#web/app/page.svelte.ts";
-import type { RingLayout } from "#web/kit/geometry/ring_layout.ts";
+import type { Area, RingLayout } from "#web/kit/geometry/ring_layout.ts";
 import { shortcutKey } from "#web/kit/shortcuts.ts";
 import ActionMenu from "#web/watch/actions/ActionMenu.svelte";
 import { pressKey } from "#web/watch/actions/keyboard.ts";
@@ -65,8 +65,8 @@ function handleKey(event: KeyboardEvent): void {
 {#snippet notes()}<LiveNotes {isBehind} />{/snippet}
 {#snippet footnote()}<LiveFootnote />{/snippet}
 {#snippet panel()}<AttachPane {isBehind} />{/snippet}
-{#snippet overStage(layout: RingLayout)}
-  {#if !isBehind}<LinkRates {layout} cuts={session.frame.cuts} />{/if}
+{#snippet overStage(layout: RingLayout, taken: readonly Area[])}
+  {#if !isBehind}<LinkRates {layout} {taken} cuts={session.frame.cuts} />{/if}
 {/snippet}
 
 {#if page.phone}<PhoneShell source={{ bar, notes, footnote, panel, overStage }} />

@@ -27,6 +27,8 @@ export interface RatedLink {
 export interface RateLabelOptions {
   readonly layout: RingLayout;
   readonly formatRate: (rate: Rate) => string;
+  /** The boxes of the stage's own words. */
+  readonly taken?: readonly Area[];
 }
 
 const FONT_SIZE = 12.5;
@@ -37,10 +39,10 @@ const LINK_FRACTIONS = [0.42, 0.64, 0.53, 0.34, 0.72];
 /** Returns the labels that fit, at most one per rate. */
 export function placeRateLabels(
   links: readonly RatedLink[],
-  { layout, formatRate }: RateLabelOptions,
+  { layout, formatRate, taken = [] }: RateLabelOptions,
 ): readonly RateLabel[] {
   const discs = layout.places.map(({ x, y }) => around(x, y, layout.discRadius + 10 * layout.scale));
-  const occupied: Area[] = [...discs];
+  const occupied: Area[] = [...discs, ...taken];
   const isFree = (box: Area) => !occupied.some((other) => overlap(box, other));
   return links.flatMap((link) =>
     link.rates.flatMap((rate): readonly RateLabel[] => {
