@@ -3,7 +3,7 @@
 import type { LogIndex } from "#core/base/ids.ts";
 import type { LogCell } from "#core/member/view/view.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import { fitName } from "#web/kit/geometry/text_fit.ts";
+import { fitName, unitCount, wordWidth } from "#web/kit/geometry/text_fit.ts";
 import SmallDisc from "#web/kit/SmallDisc.svelte";
 import { getSession } from "../session.svelte.ts";
 import { writesIn } from "../stage/write_progress.ts";
@@ -31,13 +31,18 @@ const comingIndexes = $derived.by(() => {
   const arriving = session.tooFast ? [] : flights.filter(({ to, dropped }) => to === row.id && !dropped);
   return arriving.flatMap((flight) => writesIn(flight, members)).map(({ index }) => index);
 });
+const name = $derived(fitName(row.name, NAME_LENGTH_MAX));
+/** The layout estimates a name's width. A long one can exceed that by more than the gap before the cells. */
+const nameFit = $derived(
+  unitCount(name) > 7 ? { textLength: wordWidth(name, 13), lengthAdjust: "spacingAndGlyphs" } : {},
+);
 </script>
 
 {#if session.selection.name === row.name}
   <rect class="wash-fill" x={namesX} y="-1" width={cellsX - namesX - 2} height={height + 2} rx="5" />
 {/if}
 <SmallDisc disc={row.disc} x={namesX + 13} y={height / 2} radius={9.5} />
-<text class="lane-label" x={namesX + 27} y={height / 2 + 4.5}>{fitName(row.name, NAME_LENGTH_MAX)}</text>
+<text class="lane-label" x={namesX + 27} y={height / 2 + 4.5} {...nameFit}>{name}</text>
 {#if row.slots === null}
   {@const width = layout.width - cellsX}
   <ReportedRow
