@@ -24,7 +24,7 @@ browserTest(
     await using context = await newVisitor({ javaScriptEnabled: false });
     const plain = await context.newPage();
 
-    assert.equal(rows[4], "5 3 2 2+2+1 20 min 4 copies survives a failure during maintenance");
+    assert.equal(rows[4], "5 3 2 2+2+1 20 min 4× survives a failure during maintenance");
     for (const path of STATIC_PAGES) {
       await plain.goto(url + path);
       assert.deepEqual(await rowsOf(plain), rows, path);
@@ -78,8 +78,9 @@ browserTest("on a phone, each column of the table has one heading", "blank", asy
       .map(({ bottom }) => Math.round(bottom))
   );
 
-  assert.deepEqual([bottoms.length, new Set(bottoms).size], [5, 1]);
-  assert.equal(await page.getByText("Each square is").isVisible(), false);
+  assert.deepEqual([bottoms.length, new Set(bottoms).size], [4, 1]);
+  await page.locator("[data-hydrated]").getByRole("button", { name: "5 members" }).click();
+  assert.match(await page.locator("[data-details]").innerText(), /20 min[^]*16 of 32[^]*4 copies/);
 });
 
 browserTest(

@@ -14,13 +14,7 @@ import { describe, describeText, usualCluster } from "#core/teaching/sizing/mode
 import { availabilityOf, everySize, linkCeilingOf } from "#core/teaching/sizing/model/sizes_compared.ts";
 import { fieldsIn, roundTripsIn, withTableSettings } from "#web/pages/sizing/link.ts";
 import { TableCheck } from "#web/pages/sizing/table/table_check.ts";
-import {
-  blockX,
-  ROW_HEIGHT,
-  stairPath,
-  TRIANGLE_WIDTH,
-  triangleRow,
-} from "#web/pages/sizing/table/triangle.ts";
+import { downtimePlot } from "#web/pages/sizing/table/downtime_plot.ts";
 import { hasZones, inZones } from "#web/pages/sizing/zone_words.ts";
 
 const USUAL = everySize(usualCluster());
@@ -119,25 +113,21 @@ Deno.test("zones of one region are called zones, unless the visitor has named th
   );
 });
 
-Deno.test("the failure triangle draws each set once, within its block, and solid only left of the stair", () => {
-  const squares = (path: string) =>
-    [...path.matchAll(/M([\d.]+),([\d.]+)h([\d.]+)/g)].map((m) => m.slice(1).map(Number));
-  for (const size of SIZES) {
-    const [works, stops] = Object.values(triangleRow(size)).map(squares);
+Deno.test("the plot of downtime zigzags on a logarithmic scale, and its line joins from row to row", () => {
+  const plotOf = (description) =>
+    downtimePlot(sizeRows(description, ANSWER_EN).map((row) => row.downMinutes));
+  const usual = plotOf(usualCluster());
 
-    const all = [...works!, ...stops!];
-    assert.equal(new Set(all.map(([x, y]) => `${x} ${y}`)).size, 2 ** size, "no two in one place");
-    const stairX = Number(/H([\d.]+)/.exec(stairPath(size))![1]);
-    for (const [x, y, side] of all) {
-      assert.ok(
-        x! >= blockX(0) && x! + side! <= TRIANGLE_WIDTH && y! >= 1 && y! + side! <= ROW_HEIGHT - 1,
-        `${size}: ${x} ${y}`,
-      );
-    }
-    for (const [x, , side] of works!) assert.ok(x! + side! < stairX);
-    for (const [x] of stops!) assert.ok(x! > stairX);
-    if (size > 1) {
-      assert.ok(stairPath(size).startsWith(`M${/H([\d.]+)/.exec(stairPath(size - 1))![1]} 0`), "stairs join");
+  const steps = usual.rows.slice(1).map(({ x }, row) => x > usual.rows[row].x ? "worse" : "better");
+  assert.equal(steps.join(" "), "worse better worse better worse better worse better");
+  const [minute, hour, day] = usual.ticks.map(({ x }) => x);
+  assert.ok(Math.abs((hour - minute) / (day - hour) - Math.log(60) / Math.log(24)) < 0.01);
+  assert.ok(hour < usual.rows[2].x && usual.rows[2].x < day, "three members are down 2.6 hours a year");
+  for (const up of ["1", "90", "99.999", "100"]) {
+    const { rows } = plotOf(usualCluster({ up, zoneUp: "100" }));
+    for (const [row, { x, path }] of rows.entries()) {
+      assert.ok(x >= 5 && x <= 95, `${up}%: ${x}`);
+      if (row > 0) assert.equal(/^M([\d.]+),0L/.exec(path)[1], /([\d.]+),100$/.exec(rows[row - 1].path)[1]);
     }
   }
 });

@@ -56,7 +56,7 @@ for (const [language, words] of Object.entries(ROUTE)) {
       const closing = await texts("[data-members] [data-downtime]");
       assert.deepEqual(closing.slice(2, 5), [three, four, five]);
       const counts = (cells: string[]) => cells.map((cell) => /\d+/.exec(cell)?.[0]);
-      assert.deepEqual(counts(await texts("[data-downtime] + td")).slice(2, 5), counts(taught["copies"]!));
+      assert.deepEqual(counts(await texts("[data-copies]")).slice(2, 5), counts(taught["copies"]!));
       const [ceiling] = /\d+,000/.exec((await texts("[data-details]"))[0]!)!;
 
       await page.getByRole("link", { name: words.five }).tap();

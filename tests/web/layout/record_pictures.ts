@@ -2,6 +2,7 @@
 // Records pictures from the built site. Look at each before it is committed.
 //
 //   deno run -A tests/web/layout/record_pictures.ts readme      the animation in the README
+//   deno run -A tests/web/layout/record_pictures.ts table       the README's fault tolerance table
 //   deno run -A tests/web/layout/record_pictures.ts previews    the images of link previews, in web/public/previews
 //
 // A page without a preview image of its own uses the essay's.
@@ -18,8 +19,8 @@ declare const flotilla: FlotillaConsole;
 const ROOT = new URL("../../../", import.meta.url);
 const FRAME_MS = 100;
 
-const record = { readme: recordReadme, previews: recordPreviews }[Deno.args[0] ?? ""];
-if (record === undefined) throw new Error("which pictures: readme or previews?");
+const record = { readme: recordReadme, table: recordTable, previews: recordPreviews }[Deno.args[0] ?? ""];
+if (record === undefined) throw new Error("which pictures: readme, table or previews?");
 const folder = await buildSite("site");
 const server = serveFolder(folder);
 const browser = await chromium.launch({ executablePath: TEST_BROWSER!, args: [...CHROMIUM_FLAGS] });
@@ -71,6 +72,15 @@ async function recordReadme(browser: Browser, url: string): Promise<void> {
   await page.evaluate(() => flotilla.heal());
   await film(async () => await page.locator("[data-outcome=discard]").count() > 0, 40);
   await Deno.writeFile(new URL("docs/pictures/playground.png", ROOT), indexedPng(shots, 255));
+}
+
+async function recordTable(browser: Browser, url: string): Promise<void> {
+  const page = await browser.newPage({ viewport: { width: 1366, height: 900 }, deviceScaleFactor: 1.5 });
+  for (const [query, name] of [["", "table.png"], ["?lang=zh", "table.zh.png"]]) {
+    await page.goto(`${url}${query}#/sizing`);
+    const png = await page.locator("[data-tolerance] > table").screenshot();
+    await Deno.writeFile(new URL(`docs/pictures/${name}`, ROOT), indexedPng([{ png, shownMs: 0 }], 64));
+  }
 }
 
 function leaderOf(page: Page): Promise<string | null> {

@@ -9,10 +9,13 @@ import { availabilityOf, everySize, spreadOver } from "../model/sizes_compared.t
 import type { AnswerStrings } from "./en.ts";
 import { downtimeText } from "./speed.ts";
 
+export type SizeRow = ReturnType<typeof sizeRows>[number];
+
 export function sizeRows(description: Description, text: AnswerStrings) {
   const all = everySize(description);
   return all.map((sized, at) => {
     const size = at + 1, objection = objectionTo(size, all, text);
+    const copyCount = memberCountOf(sized.placement) - 1;
     return {
       sized,
       size,
@@ -20,7 +23,9 @@ export function sizeRows(description: Description, text: AnswerStrings) {
       tolerates: toleratedFailures(size),
       placement: countsText(sized),
       downtime: downtimeText(downMinutes(sized), text),
-      copies: text.sizes.copies(memberCountOf(sized.placement) - 1),
+      downMinutes: downMinutes(sized),
+      copyCount,
+      copies: text.sizes.copies(copyCount),
       verdict: objection ?? text.sizes.odd[at / 2]!,
       isAdvised: objection === null && (size === 3 || size === 5),
     };

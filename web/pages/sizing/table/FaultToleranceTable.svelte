@@ -3,16 +3,17 @@
 // the static pages all show this component, so it needs no context and also renders at build time.
 import type { Language } from "#core/base/language.ts";
 import { sizeRows, sizeRowsNote } from "#core/teaching/sizing/answers/size_rows.ts";
-import { workingSubsets } from "#core/teaching/sizing/formulas.ts";
+import { ETCD_PRICES } from "#core/teaching/sizing/etcd_prices.ts";
 import type { Site } from "#core/cluster/sites/placement.ts";
 import { type Description, usualCluster } from "#core/teaching/sizing/model/description.ts";
 import { everySize } from "#core/teaching/sizing/model/sizes_compared.ts";
 import { download } from "#web/kit/download.ts";
 import { hasZones, inZones } from "../zone_words.ts";
+import { downtimePlot } from "./downtime_plot.ts";
 import { tableEn } from "./en.ts";
 import EtcdPrices from "./EtcdPrices.svelte";
+import Marks from "./Marks.svelte";
 import SizeDetails from "./SizeDetails.svelte";
-import { blockX, ROW_HEIGHT, stairPath, TRIANGLE_WIDTH, triangleRow } from "./triangle.ts";
 import { tableZh } from "./zh.ts";
 
 interface Props {
@@ -30,7 +31,9 @@ const strings = $derived(language === "zh" ? tableZh : tableEn);
 const isZoned = $derived(hasZones(description));
 const text = $derived(isZoned ? inZones(strings) : strings);
 const rows = $derived(everySize(description));
-const note = $derived(text.answers.sentences([sizeRowsNote(description, text.answers), text.hint]));
+const figures = $derived(sizeRows(description, text.answers));
+const plot = $derived(downtimePlot(figures.map(({ downMinutes }) => downMinutes)));
+const cpuUs = (size: number) => ETCD_PRICES.find((prices) => prices.size === size)!.cpuUs;
 let isSimulating = $state(false);
 
 function select(size: number): void {
@@ -43,28 +46,33 @@ function select(size: number): void {
   <table class="full-width" aria-label={text.title}>
     <thead class="text-xs">
       <tr>
-        <th scope="col" class="count">{text.answers.tolerance.members}</th>
-        <th scope="col" class="count">{text.answers.tolerance.quorum}</th>
-        <th scope="col" class="count">{text.answers.tolerance.tolerated}</th>
-        <th scope="col" class="picture">
-          {text.combinations}
-          <svg viewBox="0 0 {TRIANGLE_WIDTH} 16" aria-hidden="true">
-            {#each { length: 10 }, down}<text x={blockX(down)} y="14" font-size="14">{down}</text>{/each}
-          </svg>
+        <th scope="col" class="members">{text.answers.tolerance.members}</th>
+        <th scope="col" class="quorum">
+          {text.answers.tolerance.quorum}<span class="gloss">{text.mustBeUp}</span>
         </th>
-        <th scope="col" class="placement">{text.answers.sizes.placement}</th>
-        <th scope="col" class="figure">{text.answers.sizes.downtime}</th>
-        <th scope="col" class="figure">{text.answers.sizes.price}</th>
+        <th scope="col" class="tolerated">
+          <span class="wide">
+            {text.answers.tolerance.tolerated}<span class="gloss">{text.mayBeDown}</span>
+          </span>
+          <span class="narrow">{text.mayFail}</span>
+        </th>
+        <th scope="col" class="wide">{text.answers.sizes.placement}</th>
+        <th scope="col" class="wide">
+          {text.answers.sizes.downtime}
+          <span class="axis" aria-hidden="true">
+            {#each plot.ticks as { unit, x } (unit)}<span class="nowrap" style:left="{x}%">
+                {text.ticks[unit]}
+              </span>{/each}
+          </span>
+        </th>
+        <th scope="col" class="wide">{text.answers.sizes.price}</th>
         <th scope="col" class="verdict">{text.answers.sizes.verdict}</th>
       </tr>
     </thead>
     <tbody>
-      {#each sizeRows(description, text.answers) as { sized, size, ...row } (size)}
-        {@const { works, stops } = triangleRow(size)}
-        {@const survived = text.survived(
-          workingSubsets(size).reduce((sum, count) => sum + count),
-          2 ** size,
-        )}
+      {#each figures as row (row.size)}
+        {@const { size } = row}
+        {@const { x, path } = plot.rows[size - 1]!}
         <!-- The button takes the keyboard, and its clicks bubble to the row. -->
         <tr
           class="size clickable"
@@ -72,7 +80,7 @@ function select(size: number): void {
           class:chosen={size === (own?.size ?? opened)}
           data-members={size}
           onclick={() => select(size)}>
-          <th scope="row" class="count">
+          <th scope="row" class="members">
             <button
               type="button"
               class="text-lg bold"
@@ -81,31 +89,45 @@ function select(size: number): void {
               {size}
             </button>
           </th>
-          <td class="count">{row.quorum}</td>
-          <td class="count bold">{row.tolerates}</td>
-          <td class="picture">
-            <svg viewBox="0 0 {TRIANGLE_WIDTH} {ROW_HEIGHT}" role="img" aria-label={survived}>
-              <path class="works" d={works} /><path class="stops" d={stops} /><path
-                class="stair"
-                d={stairPath(size)} />
-            </svg>
+          <td class="quorum">
+            <span class="marked ink-text"><Marks count={row.quorum} kind="up" />{row.quorum}</span>
           </td>
-          <td class="placement text-sm">{row.placement}</td>
-          <td class="figure nowrap" data-downtime>
-            {row.downtime}
+          <td class="tolerated">
+            <span class="marked ink-text bold">
+              {row.tolerates}<Marks count={row.tolerates} kind="down" />
+            </span>
           </td>
-          <td class="figure nowrap">{row.copies}</td>
+          <td class="placement wide text-sm">{row.placement}</td>
+          <td class="downtime wide">
+            <span class="figure nowrap text-sm" data-downtime>{row.downtime}</span>
+            <span class="plot" aria-hidden="true">
+              <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+                <path class="ticks" d={plot.ticks.map((tick) => `M${tick.x} 0V100`).join("")} />
+                <path d={path} />
+              </svg>
+              <i style:left="{x}%"></i>
+            </span>
+          </td>
+          <td class="wide text-sm" data-copies>
+            <span class="marked"><Marks count={row.copyCount} kind="copy" />{row.copyCount}×</span>
+          </td>
           <td class="verdict text-sm" class:bold={row.isAdvised}>{row.verdict}</td>
         </tr>
         {#if size === opened}
           <tr class="chosen" data-details={size}>
-            <td colspan="8" class="details"><SizeDetails {sized} app={own ? null : app} {text} /></td>
+            <td colspan="7" class="details"><SizeDetails {row} app={own ? null : app} {text} /></td>
           </tr>
         {/if}
       {/each}
     </tbody>
   </table>
-  <div class="text-sm muted mt-8 mb-8"><span class="legend">{text.legend}</span> {note}</div>
+  <div class="text-sm sub mt-8">
+    {text.answers.sentences([text.anyMembers, text.measured.cpu([3, 5, 9].map(cpuUs))])}
+  </div>
+  <div class="text-sm muted mb-8">
+    {sizeRowsNote(description, text.answers)}
+    <span class="wide">{text.hint}</span><span class="narrow">{text.narrowHint}</span>
+  </div>
   <details>
     <summary class="accent-text">{text.measured.title}</summary>
     <EtcdPrices {text} />
@@ -125,15 +147,27 @@ function select(size: number): void {
   container: table / inline-size;
   font-variant-numeric: tabular-nums;
 }
+table {
+  --mark: clamp(12px, 1.8cqi, 18px);
+  /* The downtime's column holds a figure, and then the plot. */
+  --figure-width: 64px;
+}
 th,
 td {
   padding: 0 var(--s-6);
+  text-align: left;
   vertical-align: middle;
 }
 thead th {
   padding-bottom: var(--s-4);
   line-height: var(--lh-xs);
   vertical-align: bottom;
+}
+.gloss {
+  display: block;
+}
+thead :is(.quorum, .tolerated) {
+  white-space: nowrap;
 }
 .size {
   box-shadow: 0 -1px var(--line);
@@ -149,115 +183,104 @@ tr.chosen {
 }
 button {
   width: 100%;
+  min-width: var(--s-24);
   height: var(--hit);
   text-align: center;
 }
-.count {
-  width: 8%;
-  padding-inline: var(--s-2);
+.members {
+  padding-inline: 0;
   text-align: center;
 }
-.picture {
-  width: 32%;
-  padding-inline: 0;
+.marked {
+  display: flex;
+  gap: var(--s-6);
+  align-items: center;
 }
-.figure {
-  width: 10%;
+.quorum {
+  border-right: 1.5px solid var(--ink-4);
   text-align: right;
 }
+.quorum .marked {
+  justify-content: end;
+}
+.downtime {
+  position: relative;
+  width: 29%;
+}
+.figure {
+  display: block;
+  width: calc(var(--figure-width) - var(--s-6));
+  text-align: right;
+}
+.plot {
+  position: absolute;
+  inset: 0 var(--s-6) 0 calc(var(--figure-width) + var(--s-6));
+}
+.plot svg {
+  display: block;
+  width: 100%;
+  height: 100%;
+}
+.plot path {
+  fill: none;
+  stroke: var(--ink-4);
+  stroke-width: 1.5;
+  vector-effect: non-scaling-stroke;
+}
+.plot .ticks {
+  stroke: var(--line);
+  stroke-width: 1;
+}
+.plot i {
+  position: absolute;
+  top: 50%;
+  border: 4px solid var(--ink-2);
+  translate: -50% -50%;
+  rotate: 45deg;
+}
+.axis {
+  position: relative;
+  display: block;
+  height: 1lh;
+  margin-left: var(--figure-width);
+}
+.axis span {
+  position: absolute;
+  font-weight: normal;
+  translate: -50%;
+}
 .verdict {
-  padding-left: var(--s-12);
   line-height: var(--lh-xs);
 }
 .details {
   padding: var(--s-8) var(--s-16) var(--s-12);
-}
-svg {
-  display: block;
-  width: 100%;
-}
-text,
-.works {
-  fill: var(--ink-2);
-}
-.stops {
-  fill: none;
-  stroke: var(--ink-4);
-  stroke-width: 0.7;
-}
-.stair {
-  fill: none;
-  stroke: var(--accent);
-  stroke-width: 2;
 }
 summary {
   padding: 0;
   border: 0;
   line-height: var(--hit);
 }
-/* Each size takes two lines: its figures, then its placement and verdict. The squares would need a header of their own. */
-@container table (max-width: 639.9px) {
-  table,
-  thead,
-  tbody,
-  tr,
-  td {
-    display: block;
+.narrow {
+  display: none;
+}
+/* Only the first lesson has room. The other figures are in a row's details. */
+@container table (max-width: 679.9px) {
+  table {
+    --mark: clamp(9px, 3.4cqi, 18px);
   }
-  .picture,
-  .legend {
+  .wide,
+  .gloss {
     display: none;
   }
-  thead tr,
-  .size {
-    display: grid;
-    grid-template-columns: 18.5% 16.5% 19% 19.5% 26.5%;
-    align-items: center;
+  .narrow {
+    display: revert;
   }
-  .size {
-    padding-block: var(--s-2);
-  }
-  thead tr {
-    align-items: end;
-  }
-  :is(.count, .figure, .verdict) {
-    width: auto;
-    padding-inline: var(--s-2);
-  }
-  .count,
-  .figure {
-    grid-row: 1;
-  }
-  .placement {
-    grid-area: 2 / 1;
-    padding: 0;
-    font-size: var(--t-xs);
-    line-height: 1.15;
-    overflow-wrap: anywhere;
-    text-align: center;
-  }
-  th.count[scope="row"] {
-    grid-area: 1 / 1 / 3;
-  }
-  button {
-    padding-bottom: var(--s-20);
-  }
-  .figure + .figure {
-    padding-right: var(--s-6);
+  .marked {
+    gap: var(--s-4);
   }
   .verdict {
-    grid-area: 2 / 2 / 3 / 6;
-    padding-right: var(--s-6);
+    padding-inline: var(--s-2) 0;
     font-size: var(--t-xs);
-    line-height: 1.15;
-    text-align: right;
-  }
-  thead :is(.placement, .verdict) {
-    position: absolute;
-    clip-path: inset(50%);
-    width: 1px;
-    height: 1px;
-    overflow: hidden;
   }
   .details {
     padding-inline: var(--s-8);

@@ -1,11 +1,10 @@
 <script lang="ts">
 // The rest of one size's figures, under its row.
-import { voterCountOf } from "#core/cluster/sites/placement.ts";
 import { printPlacement } from "#core/cluster/sites/placement_text.ts";
+import type { SizeRow } from "#core/teaching/sizing/answers/size_rows.ts";
 import { survivalAnswer } from "#core/teaching/sizing/answers/survival.ts";
-import { cleanCutCount, cutCount } from "#core/teaching/sizing/formulas.ts";
+import { cleanCutCount, cutCount, workingSubsets } from "#core/teaching/sizing/formulas.ts";
 import { healthyLatenciesMs } from "#core/teaching/sizing/model/client_view.ts";
-import type { Description } from "#core/teaching/sizing/model/description.ts";
 import { printBytes, printMs } from "#core/teaching/sizing/model/quantities.ts";
 import { availabilityOf, linkCeilingOf } from "#core/teaching/sizing/model/sizes_compared.ts";
 import { percentText } from "#core/teaching/sizing/sentences.ts";
@@ -14,14 +13,18 @@ import { queryOf } from "../link.ts";
 import type { TableStrings } from "./en.ts";
 
 /** `app` is null on the Sizing page itself. */
-let { sized, app, text }: { sized: Description; app: string | null; text: TableStrings } = $props();
+let { row, app, text }: { row: SizeRow; app: string | null; text: TableStrings } = $props();
 const words = $derived(text.details);
+const { sized, size } = $derived(row);
 const { placement, workload, stated } = $derived(sized);
-const size = $derived(voterCountOf(placement));
+const survivedCount = $derived(workingSubsets(size).reduce((sum, count) => sum + count));
 const ceiling = $derived(linkCeilingOf(sized));
 const facts = $derived([
+  [text.answers.sizes.downtime, row.downtime],
   [words.availability, percentText(availabilityOf(sized).availability)],
+  [words.combinations, words.of(survivedCount, 2 ** size)],
   [words.cuts, words.of(cleanCutCount(size), cutCount(size))],
+  [text.answers.sizes.price, row.copies],
   [words.latency, `${printMs(Math.min(...healthyLatenciesMs(sized)))} ms`],
   ...(ceiling === null ? [] : [[words.ceiling(printBytes(workload.valueBytes, 3)), words.rate(ceiling)]]),
 ]);

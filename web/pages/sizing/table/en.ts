@@ -18,12 +18,16 @@ export const tableEn = {
       : `${all}: ${listed(counts.map((count) => COUNTS[count]!))} per site`;
   },
   select: (size: number) => `${size} ${size === 1 ? "member" : "members"}`,
-  combinations: "Combinations, by members down",
-  survived: (works: number, all: number) => `Writes continue in ${works} of ${all} combinations of failures`,
-  legend: "Each square is one combination of failed members, and is solid if writes continue.",
+  mustBeUp: "must be up",
+  mayBeDown: "may be down",
+  mayFail: "May fail",
+  ticks: { minute: "1 min", hour: "1 h", day: "1 day" },
+  anyMembers: "Any of the members can form the quorum.",
   hint: "Select a row for more.",
+  narrowHint: "Select a row for its downtime and cost.",
   details: {
     availability: "Time with a quorum",
+    combinations: "Combinations of failures that leave a quorum",
     cuts: "Partitions that stop both sides",
     of: (count: number, all: number) => (count === 0 ? "none" : `${count} of ${all}`),
     latency: "One write, on an idle cluster",
@@ -33,6 +37,8 @@ export const tableEn = {
   },
   measured: {
     title: "What size costs on real etcd",
+    cpu: ([three, five, nine]: readonly number[]) =>
+      `On etcd 3.5.30, the leader’s CPU time per put was ${three} µs with three members, ${five} with five and ${nine} with nine.`,
     sentBytes: "Bytes that the leader sends per put",
     cpuUs: "Leader’s CPU time per put, in µs",
     putsPerSecond: "Puts a second, on shared cores",

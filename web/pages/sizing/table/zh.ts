@@ -15,12 +15,16 @@ export const tableZh: TableStrings = {
       : `${all}：各站点分别放${counts.map(counted).join("、")}`;
   },
   select: (size) => `${size} 个成员`,
-  combinations: "故障组合，按停机成员数排列",
-  survived: (works, all) => `${all} 种故障组合中，有 ${works} 种仍能写入`,
-  legend: "每个方块是一种成员故障的组合，实心表示仍能写入。",
+  mustBeUp: "必须在线",
+  mayBeDown: "可以停机",
+  mayFail: "可容错",
+  ticks: { minute: "1 分钟", hour: "1 小时", day: "1 天" },
+  anyMembers: "任意成员都可以凑成法定人数。",
   hint: "选中一行，可以看到更多。",
+  narrowHint: "选中一行，可以看到停机时间和代价。",
   details: {
     availability: "够法定人数的时间",
+    combinations: "仍够法定人数的故障组合",
     cuts: "两边都停写的网络分区",
     of: (count, all) => (count === 0 ? "没有" : `${all} 种中的 ${count} 种`),
     latency: "空载时的一次写入",
@@ -30,6 +34,8 @@ export const tableZh: TableStrings = {
   },
   measured: {
     title: "真实 etcd 上的代价",
+    cpu: ([three, five, nine]) =>
+      `在 etcd 3.5.30 上，领导者每次写入的 CPU 时间：三个成员 ${three} µs，五个 ${five} µs，九个 ${nine} µs。`,
     sentBytes: "每次写入领导者发送的字节",
     cpuUs: "每次写入领导者的 CPU 时间（µs）",
     putsPerSecond: "每秒写入次数（共用 CPU）",

@@ -1,0 +1,43 @@
+<script lang="ts">
+// A row of equal marks in the fault tolerance table. The figure beside them says the same, so they are decoration.
+let { count, kind }: { count: number; kind: "up" | "down" | "copy" } = $props();
+</script>
+
+{#if count > 0}
+  <span class="marks no-shrink {kind}" aria-hidden="true">
+    {#each { length: count }}<i></i>{/each}
+  </span>
+{/if}
+
+<style>
+.marks {
+  display: flex;
+  gap: calc(var(--mark) / 5);
+}
+i {
+  box-sizing: border-box;
+  width: var(--mark);
+  height: var(--mark);
+  border: 1.5px solid var(--ink);
+  border-radius: 50%;
+}
+.up {
+  padding: calc(var(--mark) / 6);
+  border: 1px solid var(--water-line);
+  border-radius: var(--mark);
+  background: var(--water);
+}
+.up i {
+  background: var(--ink);
+}
+.copy {
+  gap: calc(var(--mark) / 9);
+}
+.copy i {
+  width: calc(var(--mark) / 2);
+  height: calc(var(--mark) * 0.85);
+  border: calc(var(--mark) / 4) solid var(--ink-4);
+  border-radius: 2px;
+  background: var(--ink-4);
+}
+</style>
