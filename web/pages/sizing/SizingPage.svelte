@@ -125,10 +125,7 @@ async function toggleSizes(): Promise<void> {
       {#if sizing.ignored.length > 0}
         <p class="warn break-anywhere mt-12" role="status">{text.editor.ignoredInLink(sizing.ignored)}</p>
       {/if}
-      {#if sizing.showsSizes}<SizesSection
-          onexample={() => narrow.current && goTo("survive")}
-          {guide}
-          {text} />{/if}
+      {#if sizing.showsSizes}<SizesSection onexample={() => goTo("survive")} {guide} {text} />{/if}
       <SurviveSection {text} />
       <SpeedSection answer={speed} {edit} {guide} {text} />
       <FitSection answer={fit} {edit} {guide} {text} />

@@ -5,7 +5,11 @@ import { createContext } from "svelte";
 import { printPlacement, type StatedRoundTrips } from "#core/cluster/sites/placement_text.ts";
 import type { Part } from "#core/teaching/sizing/answers/summary.ts";
 import { describe, type Fields, usualCluster, withSites } from "#core/teaching/sizing/model/description.ts";
-import { isAssumed, roundTripsMeant } from "#core/teaching/sizing/model/round_trips.ts";
+import {
+  isAssumed,
+  roundTripsAfterTyping,
+  roundTripsMeant,
+} from "#core/teaching/sizing/model/round_trips.ts";
 import { TypedSites } from "./description/typed_sites.svelte.ts";
 import {
   fieldsIn,
@@ -41,7 +45,7 @@ export class Sizing {
   readonly description = $derived.by(() =>
     describe({
       sites: this.sites.sites!,
-      roundTrips: roundTripsMeant(this.sites.text, this.roundTrips),
+      roundTrips: this.roundTrips,
       fields: this.fields,
     })
   );
@@ -72,10 +76,11 @@ export class Sizing {
     this.ignored = ignoredIn(link, { sites: this.sites.sites!, isTable });
   }
 
-  /** A typed placement replaces the table's three zones, so it means what it does in a link or a terminal. */
+  /** A placement was typed, so its answers take the table's place. */
   leaveTable(): void {
+    const { text, sites } = this.sites;
     this.showsSizes = false;
-    if (isAssumed(this.roundTrips)) this.roundTrips = new Map();
+    this.roundTrips = roundTripsAfterTyping({ text, sites: sites! }, this.roundTrips);
   }
 
   /** Null makes a field assumed again. */

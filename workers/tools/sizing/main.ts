@@ -49,7 +49,7 @@ second site, and 2,1L+2+1 has one in the first. The limits are 9 members and 5 s
     keys: { value: "N", help: "number of keys, or of Kubernetes objects (default: 100k)" },
     "db-size": {
       value: "SIZE",
-      help: "with --workload kubernetes: today's database size, instead of --keys",
+      help: "today's database size; with --workload kubernetes, it can replace --keys",
     },
     "key-bytes": { value: "SIZE", help: "size of a key (default: 50)" },
     "value-bytes": { value: "SIZE", help: "size of a value, such as 200 or 1.5KB (default: 1KiB)" },

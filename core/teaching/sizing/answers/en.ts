@@ -144,8 +144,9 @@ export const ANSWER_EN = {
     onlySite: "The leader’s site has no effect, because there is only one.",
     scaleWithoutPreset: "The scale has no effect without a preset.",
     scaleOverridden: "The scale has no effect, because you gave both the keys and the writes.",
-    sizeUnused:
-      "Today’s database size has no effect: it only stands in for the number of objects in the Kubernetes preset.",
+    sizeAboveEstimate: (estimate: string) =>
+      `These keys and writes explain only ${estimate} of today’s database, so the answer uses today’s size. A defragmentation returns any free space in it.`,
+    sizeWillGrow: "These keys and writes will make the database larger than it is today.",
     sizeTooSmall:
       "These nodes and writes alone need more than today’s database size, so the estimate is larger.",
     noHistory: "The history limit has no effect without writes.",
@@ -278,6 +279,12 @@ export const ANSWER_EN = {
     full: (after: string, quota: string) => ({
       title: `It fills the ${quota} quota in about ${after}, and writes stop.`,
       short: `Full in ${after}`,
+    }),
+    fullToday: (size: string, quota: string) => ({
+      title: `It does not fit: today’s database of ${size} already fills the ${quota} quota.`,
+      text:
+        "etcd refuses writes until the database is smaller or the quota is larger, and the alarm is disarmed.",
+      short: "No",
     }),
     tooLarge: (live: string, quota: string, keysMax: number) => ({
       title: `It does not fit: the keys alone take ${live}.`,

@@ -38,9 +38,10 @@ const MEASURED_MAX = {
 };
 
 export function fitAnswer(description: Description, text: AnswerStrings): FitAnswer {
+  const { workload } = description;
   const advice = adviceFor(description);
   const verdict = verdictOf(description, text);
-  const isGuess = assumesLoad(description) && raisedRequestBytes(description.workload) === null;
+  const isGuess = assumesLoad(description) && raisedRequestBytes(workload) === null && !isFullToday(workload);
   return {
     ...verdict,
     title: isGuess ? text.guesses.load(verdict.title) : verdict.title,
@@ -49,9 +50,11 @@ export function fitAnswer(description: Description, text: AnswerStrings): FitAns
       ...machineFacts(description, advice, text),
       ...(advice.workload.watchers > 0 && { watchers: watchersFact(advice.workload, text) }),
     },
-    caveat: caveatOf(description.workload, advice, text),
+    caveat: caveatOf(workload, advice, text),
   };
 }
+
+const isFullToday = ({ todayBytes = 0, quotaBytes }: Workload) => todayBytes >= quotaBytes;
 
 function verdictOf(
   description: Description,
@@ -68,6 +71,9 @@ function verdictOf(
   const keysMax = (load: Workload) => rounded(Math.floor(limitOf(load, "keys")));
   if (raisedRequestBytes(workload) !== null) {
     return { ...words.requestTooLarge, isBad: true };
+  }
+  if (isFullToday(workload)) {
+    return { ...words.fullToday(printBytes(workload.todayBytes!), quota), isBad: true };
   }
   if (secondsUntilQuota === 0) {
     const answer = words.tooLarge(live, quota, keysMax({ ...workload, writesPerSecond: 0 }));

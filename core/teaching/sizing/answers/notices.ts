@@ -8,15 +8,12 @@ import { type Description, type FieldName, statedValue } from "../model/descript
 import { footprintOf } from "../model/footprint.ts";
 import { assumedRoundTripsMs } from "../model/guesses.ts";
 import { printBytes } from "../model/quantities.ts";
-import { implausiblePair } from "../model/round_trips.ts";
+import { implausiblePair, namesSeveralRegions } from "../model/round_trips.ts";
 import { OLDER_RELEASE, totalWritesPerSecond } from "../model/workload.ts";
 import type { AnswerStrings } from "./en.ts";
 import { isMeantToSpread, misreadFsync, misreadPlacement, misreadRetention } from "./misreadings.ts";
 
 type Words = AnswerStrings["notices"];
-
-/** "us-east-1" of AWS or "europe-west3" of Google Cloud, with or without a zone's letter behind it. */
-const CLOUD_REGION = /^[a-z]+-(?:north|south|east|west|central)+-?\d+/i;
 
 /** @param question only those that concern this answer. */
 export function noticesFor(
@@ -39,8 +36,7 @@ function placementNotices(description: Description, words: Words) {
   const isOnePerSite = memberCountOf(placement) === sites.length;
   const regions = new Set(sites.map(({ name }) => /^(.+\d)-?[a-z]$/i.exec(name)?.[1] ?? name));
   const looksLikeZones = sites.length > 2 && (regions.size === 1 || (isOnePerSite && sites.length === 3));
-  const looksLikeRegions =
-    new Set(sites.flatMap(({ name }) => CLOUD_REGION.exec(name.toLowerCase()) ?? [])).size > 1;
+  const looksLikeRegions = namesSeveralRegions(sites);
   const isAllOverridden = roundTrips.has("all") &&
     (sites.length === 1
       ? roundTrips.has("local") && roundTrips.get("all") !== placement.roundTripsMs[0]![0]
@@ -77,7 +73,8 @@ function workloadNotices(description: Description, words: Words) {
   const has = (name: FieldName) => statedValue(stated, name) !== null;
   const todayBytes = statedValue(stated, "db-size");
   const support = words.support[workload.release];
-  const usesToday = workload.preset === "kubernetes" && !has("keys");
+  const areKeysDerived = workload.todayBytes === undefined;
+  const estimatedBytes = neededBytesOf({ ...workload, todayBytes: 0 });
   return [
     support !== undefined && support,
     !has("release") && advised.snapshotCount !== workload.snapshotCount &&
@@ -85,8 +82,11 @@ function workloadNotices(description: Description, words: Words) {
     has("scale") && workload.preset === "general" && words.scaleWithoutPreset,
     has("scale") && has("keys") && has("writes") && ["patroni", "discovery"].includes(workload.preset) &&
     words.scaleOverridden,
-    todayBytes !== null && !usesToday && words.sizeUnused,
-    todayBytes !== null && usesToday &&
+    workload.todayBytes !== undefined &&
+    (workload.todayBytes > estimatedBytes
+      ? words.sizeAboveEstimate(printBytes(estimatedBytes))
+      : words.sizeWillGrow),
+    todayBytes !== null && areKeysDerived &&
     neededBytesOf({ ...workload, retention: "kubernetes" }) > 1.1 * todayBytes && words.sizeTooSmall,
     misreadRetention(description, words),
     has("retention") && totalWritesPerSecond(workload) === 0 && words.noHistory,

@@ -128,7 +128,9 @@ export const ANSWER_ZH: AnswerStrings = {
     onlySite: "只有一个站点，指定领导者所在的站点不起作用。",
     scaleWithoutPreset: "没有选择预设，规模不起作用。",
     scaleOverridden: "已经填写了键的数量和写入速率，规模不起作用。",
-    sizeUnused: "当前数据库大小不起作用：它只在 Kubernetes 预设里用来代替对象数量。",
+    sizeAboveEstimate: (estimate) =>
+      `这些键和写入只能解释当前数据库中的 ${estimate}，所以结论按当前大小计算。碎片整理可以释放其中的空闲空间。`,
+    sizeWillGrow: "这些键和写入会让数据库比现在更大。",
     sizeTooSmall: "仅这些节点和写入所需的空间就超过了当前数据库大小，所以估算值更大。",
     noHistory: "没有写入，历史保留时间不起作用。",
     uptimeCapped: "站点宕机时成员也会宕机，所以成员的可用性最多按站点的计算。",
@@ -243,6 +245,11 @@ export const ANSWER_ZH: AnswerStrings = {
     full: (after, quota) => ({
       title: `约 ${after}后写满 ${quota} 配额，写入随之停止。`,
       short: `${after}后写满`,
+    }),
+    fullToday: (size, quota) => ({
+      title: `装不下：当前 ${size} 的数据库已经占满 ${quota} 配额。`,
+      text: "etcd 会拒绝写入，直到数据库变小或配额调大，并且解除告警。",
+      short: "装不下",
     }),
     tooLarge: (live, quota, keysMax) => ({
       title: `装不下：仅现有的键就要 ${live}。`,

@@ -32,7 +32,7 @@ export function capacityOf(workload: Workload): Capacity {
     : leastWhere((seconds) => fileBytesAfter(workload, seconds) >= quotaBytes);
   const end = secondsUntilQuota ?? FOREVER_SECONDS;
   return {
-    liveBytes: fileBytesAfter(workload, 0),
+    liveBytes: estimatedBytesAfter(workload, 0),
     neededBytes,
     peakBytes: fileBytesAfter(workload, end),
     secondsUntilQuota,
@@ -70,6 +70,14 @@ export function compactionCycle(
 
 /** The size this long after the keys were loaded, without a quota. Compaction never shrinks the file. */
 export function fileBytesAfter(workload: Workload, seconds: number): number {
+  const { todayBytes = 0, retention } = workload;
+  // Without compaction, the file has no free pages that new writes could take.
+  const explainedBytes = estimatedBytesAfter(workload, retention === "none" ? 0 : seconds);
+  return estimatedBytesAfter(workload, seconds) + Math.max(0, todayBytes - explainedBytes);
+}
+
+/** By the keys and writes alone. */
+function estimatedBytesAfter(workload: Workload, seconds: number): number {
   const storedSeconds = Math.min(seconds, compactionCycle(workload).historySeconds);
   return Math.round(
     EMPTY_BYTES + sumOver(workload, (keySet) => {

@@ -138,9 +138,9 @@ function workloadOf(stated: Stated): Workload {
     snapshotCount: read("snapshot-count") ?? preset.snapshotCount,
   };
   const bytes = read("db-size");
-  return bytes === null || workload.preset !== "kubernetes" || read("keys") !== null
-    ? workload
-    : withDatabaseSize(workload, { bytes, isRateKnown: read("writes") !== null });
+  if (bytes === null) return workload;
+  if (workload.preset !== "kubernetes" || read("keys") !== null) return { ...workload, todayBytes: bytes };
+  return withDatabaseSize(workload, { bytes, isRateKnown: read("writes") !== null });
 }
 
 /**

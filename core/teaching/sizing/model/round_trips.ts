@@ -34,6 +34,24 @@ export function roundTripsMeant(placementText: string, stated: StatedRoundTrips)
   return /\d\s*(?:regions?|个?地域)\s*$/i.test(ending) ? ASSUMED.regions : stated;
 }
 
+/** "us-east-1" of AWS or "europe-west3" of Google Cloud, with or without a zone's letter behind it. */
+const CLOUD_REGION = /^[a-z]+-(?:north|south|east|west|central)+-?\d+/i;
+
+export function namesSeveralRegions(sites: readonly Site[]): boolean {
+  return new Set(sites.flatMap(({ name }) => CLOUD_REGION.exec(name.toLowerCase()) ?? [])).size > 1;
+}
+
+/** The round trips after a placement is typed. Only a text that names zones or regions replaces assumed ones. */
+export function roundTripsAfterTyping(
+  { text, sites }: { readonly text: string; readonly sites: readonly Site[] },
+  shown: StatedRoundTrips,
+): StatedRoundTrips {
+  if (!isAssumed(shown)) return roundTripsMeant(text, shown);
+  const meant = roundTripsMeant(text, new Map());
+  const contradictsZones = shown === ASSUMED.zones && namesSeveralRegions(sites);
+  return meant.size > 0 || contradictsZones ? meant : shown;
+}
+
 /** Each missing round trip gets the value nearest to its default that keeps the triangle inequality. */
 export function placementWith(
   sites: readonly (number | Partial<Site>)[],

@@ -31,6 +31,8 @@ export interface Workload extends KeySet {
   readonly watchers: number;
   /** etcd's --snapshot-count; null for the release's default. */
   readonly snapshotCount: number | null;
+  /** The size that the database is known to have, unless the number of keys was derived from it. */
+  readonly todayBytes?: number;
 }
 
 /** As on the setup page: the oldest release whose support has no end date. */

@@ -41,7 +41,11 @@ const assumedRetention = $derived.by(() => {
   label={preset === "kubernetes" ? text.workload.objects : text.fields.keys}
   assumed={printCount(workload.keys)}
   {text} />
-{#if preset === "kubernetes"}<FieldInput name="db-size" assumed={text.workload.unknown} {text} />{/if}
+<FieldInput
+  name="db-size"
+  label={preset === "kubernetes" ? text.workload.orSize : text.fields["db-size"]}
+  assumed={text.workload.unknown}
+  {text} />
 <FieldInput name="key-bytes" assumed={printBytes(workload.keyBytes)} {text} />
 <FieldInput name="value-bytes" assumed={printBytes(workload.valueBytes)} {text} />
 <FieldInput name="writes" assumed={printCount(workload.writesPerSecond)} {text} />
