@@ -165,7 +165,8 @@ export const sizingEn = {
         }.`,
     retry: "Clients must retry the writes that they sent during the pause.",
     cutOff: (site: string) => `Site ${site} cannot reach the leader.`,
-    untilRepaired: "Until the link is back, that site serves only serializable reads, which may be stale.",
+    untilRepaired:
+      "Until the link is back, that site serves only serializable reads, which may be stale. A member that restarts there serves none, and nobody can log in.",
     stopped: (quorum: number, left: number) =>
       left === 0 ? "No voter is left." : `A leader needs ${quorum} votes and can get only ${left}.`,
     forced: (site: string) => `A survivor in ${site} becomes a cluster of one.`,

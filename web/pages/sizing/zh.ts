@@ -138,7 +138,8 @@ export const sizingZh: SizingStrings = {
         : `即使${hasFailed ? "再" : ""}有 ${count} 个投票成员故障，写入也能继续。`,
     retry: "停顿期间发出的写入，需要客户端重试。",
     cutOff: (site) => `站点 ${site} 连不上领导者。`,
-    untilRepaired: "链路恢复之前，该站点只能提供可能过时的串行读。",
+    untilRepaired:
+      "链路恢复之前，该站点只能提供可能过时的串行读。那里重启过的成员连这种读也不提供，也无法登录。",
     stopped: (quorum, left) =>
       left === 0 ? "没有剩下任何投票成员。" : `领导者需要 ${quorum} 票，但最多只能得到 ${left} 票。`,
     forced: (site) => `${site} 的一个幸存成员成为单成员集群。`,

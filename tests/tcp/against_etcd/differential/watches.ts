@@ -6,7 +6,7 @@ import { fromJson, type JsonObject, toBinary } from "@bufbuild/protobuf";
 import type { Prng } from "#core/base/prng.ts";
 import { RESPONSE_BYTES_MAX } from "#core/member/kv/watch_reading.ts";
 import { WatchResponseSchema } from "#core/member/wire/gen/rpc_pb.ts";
-import { chunksOf } from "../../../support/http_chunks.ts";
+import { chunksOf } from "#tests/support/http_chunks.ts";
 
 interface KeyValue {
   readonly key: string;
