@@ -18,8 +18,8 @@ export const tableEn = {
       : `${all}: ${listed(counts.map((count) => COUNTS[count]!))} per site`;
   },
   select: (size: number) => `${size} ${size === 1 ? "member" : "members"}`,
-  mustBeUp: "must be up",
-  mayBeDown: "may be down",
+  mustBeUp: "(must be up)",
+  mayBeDown: "(may be down)",
   mayFail: "May fail",
   ticks: { minute: "1 min", hour: "1 h", day: "1 day" },
   anyMembers: "Any of the members can form the quorum.",

@@ -15,8 +15,8 @@ export const tableZh: TableStrings = {
       : `${all}：各站点分别放${counts.map(counted).join("、")}`;
   },
   select: (size) => `${size} 个成员`,
-  mustBeUp: "必须在线",
-  mayBeDown: "可以停机",
+  mustBeUp: "（必须在线）",
+  mayBeDown: "（可以停机）",
   mayFail: "可容错",
   ticks: { minute: "1 分钟", hour: "1 小时", day: "1 天" },
   anyMembers: "任意成员都可以凑成法定人数。",
