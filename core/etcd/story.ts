@@ -7,6 +7,9 @@ import { majorityOf } from "../member/raft/quorum.ts";
 import { catchingUpText, type Lag } from "./catch_up.ts";
 import type { HandOver } from "./hand_over.ts";
 
+/** A member knows only its own links, and the survivors of a failure need theirs. */
+const IF_LINKED = "if the rest can reach each other";
+
 /** The cluster as one member sees it. */
 export interface ClusterState {
   readonly self: MemberId;
@@ -83,17 +86,22 @@ function quorumOf(state: ClusterState): string {
   const readyCount = upCount - voters.filter(({ id }) => lagOf(state, id)).length;
   if (readyCount < needed) return `${quorum}, so writes wait until ${needed} have caught up.`;
   if (readyCount < upCount) {
-    const allowed = readyCount === needed ? "none of them" : `only ${readyCount - needed} of them`;
-    return `${quorum} and ${readyCount} are up to date, so ${allowed} may fail for now.`;
+    const allowed = readyCount === needed
+      ? "none of them may fail for now"
+      : `only ${readyCount - needed} of them may fail for now, ${IF_LINKED}`;
+    return `${quorum} and ${readyCount} are up to date, so ${allowed}.`;
   }
-  if (upCount < voters.length) return `${quorum} and ${upCount} are up, so ${spare || "no"} more may fail.`;
+  const proviso = spare === 0 ? "" : ` ${IF_LINKED}`;
+  if (upCount < voters.length) {
+    return `${quorum} and ${upCount} are up, so ${spare || "no"} more may fail${proviso}.`;
+  }
   const tolerated = spare === 0 ? "no member" : spare === 1 ? "one member" : `${spare} members`;
   const remark = voters.length === 2
     ? ". Add a third"
     : voters.length % 2 === 0
-    ? `, the same as with ${voters.length - 1}`
+    ? `. That is no more than with ${voters.length - 1}`
     : "";
-  return `${quorum}, so ${tolerated} may fail${remark}.`;
+  return `${quorum}, so ${tolerated} may fail${proviso}${remark}.`;
 }
 
 function votersIn({ members }: ClusterState): MemberInfo[] {

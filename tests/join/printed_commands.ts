@@ -43,7 +43,9 @@ try {
   await members[0]!.printed(/==> infra2 joined\. Quorum is 2 of 2, so no member may fail\. Add a third\./);
   commands.push(await shown(members[1]!, "Add a member:"));
   members.push(terminal(commands[2]!));
-  await members[0]!.printed(/==> infra3 joined\. Quorum is 2 of 3, so one member may fail\./);
+  await members[0]!.printed(
+    /==> infra3 joined\. Quorum is 2 of 3, so one member may fail if the rest can reach/,
+  );
   await terminal(await shown(members[0]!, "Write a key:")).printed(/^OK/m);
   await assertReads(await shown(members[2]!, "Read it:"));
 

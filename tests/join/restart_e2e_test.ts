@@ -32,6 +32,21 @@ await privateCases(import.meta, {
     assert.deepEqual(await keysAt(2379), ["hello"]);
   },
 
+  async "advice on starting over names no data of another cluster, running or stopped"(bench) {
+    const earlier = await new Terminal(bench, "flotilla member").serving();
+    await earlier.signal("SIGINT");
+    await new Terminal(bench, "flotilla member --name orders --host 127.0.0.1:4379").serving();
+    await new Terminal(bench, "flotilla member --join 127.0.0.1:4379 --name infra2 --data-dir o2").serving();
+    // It has the name, the address and the ID of the earlier one.
+    await new Terminal(bench, "flotilla member", `${bench.root}/other`).serving();
+    await new Terminal(bench, "flotilla member --join localhost:2379 --name infra2 --data-dir t2").serving();
+    const trial = await new Terminal(bench, "flotilla member --join localhost:2379 --name trial").serving();
+
+    await trial.signal("SIGINT");
+
+    await trial.says(/To start over.* here, t2 and trial.joined.etcd\./s);
+  },
+
   async "the data of release 0.5.0 resumes, and a new cluster beside it warns"(bench) {
     cpSync(pathOf("tests/join/folder_0.5.0"), `${bench.root}/home`, { recursive: true });
 

@@ -35,14 +35,23 @@ Deno.test("the story names each change once, with what the cluster then tolerate
       "a* b c?",
       "Member c was added, but has not started. Quorum is 2 of 3 and 2 are up, so no more may fail.",
     ],
-    ["a* b c", "c joined. Quorum is 2 of 3, so one member may fail."],
+    ["a* b c", "c joined. Quorum is 2 of 3, so one member may fail if the rest can reach each other."],
     ["a* b- c-", "b is unreachable. c is unreachable. Quorum is 2 of 3, but this member counts only 1."],
     ["a b- c-", "This member has no leader. Writes wait until one is elected."],
     ["a b* c-", "b is back. Quorum is 2 of 3 and 2 are up, so no more may fail. b is the leader in term 2."],
-    ["a b* c d", "c is back. d joined. Quorum is 3 of 4, so one member may fail, the same as with 3."],
-    ["a b* c d e", "e joined. Quorum is 3 of 5, so 2 members may fail."],
-    ["a b* c d e-", "e is unreachable. Quorum is 3 of 5 and 4 are up, so 1 more may fail."],
-    ["a b* c", "d was removed. e was removed. Quorum is 2 of 3, so one member may fail."],
+    [
+      "a b* c d",
+      "c is back. d joined. Quorum is 3 of 4, so one member may fail if the rest can reach each other. That is no more than with 3.",
+    ],
+    ["a b* c d e", "e joined. Quorum is 3 of 5, so 2 members may fail if the rest can reach each other."],
+    [
+      "a b* c d e-",
+      "e is unreachable. Quorum is 3 of 5 and 4 are up, so 1 more may fail if the rest can reach each other.",
+    ],
+    [
+      "a b* c",
+      "d was removed. e was removed. Quorum is 2 of 3, so one member may fail if the rest can reach each other.",
+    ],
     ["a b* c-", "c is unreachable. Quorum is 2 of 3 and 2 are up, so no more may fail."],
     [
       "a b* c<",
@@ -52,10 +61,13 @@ Deno.test("the story names each change once, with what the cluster then tolerate
       "a* b- c<",
       "b is unreachable. Quorum is 2 of 3, so writes wait until 2 have caught up. a (this member) is the leader in term 2.",
     ],
-    ["a* b c", "b is back. c has caught up. Quorum is 2 of 3, so one member may fail."],
+    [
+      "a* b c",
+      "b is back. c has caught up. Quorum is 2 of 3, so one member may fail if the rest can reach each other.",
+    ],
     [
       "a* b c d e<",
-      "d joined. e joined, and is catching up (1 of 9 entries). Quorum is 3 of 5 and 4 are up to date, so only 1 of them may fail for now.",
+      "d joined. e joined, and is catching up (1 of 9 entries). Quorum is 3 of 5 and 4 are up to date, so only 1 of them may fail for now, if the rest can reach each other.",
     ],
   ] as const;
 

@@ -143,10 +143,12 @@ async function run(how: Run): Promise<number> {
   if (reason === "signal") {
     if (started.local !== undefined) tell(...handOverLines(started.local, lastTerm));
     // A script or a service that lists the members also restarts them.
-    const isTold = started.local !== undefined && (isNarrated || !started.config.namesMembers);
-    if (isTold) {
+    const isTold = isNarrated || !started.config.namesMembers;
+    if (started.local !== undefined && isTold) {
       const settings = how.usesMemory ? null : wholeSettings(how, started.config);
-      tell(...partingLines(started.config, { settings, isStray }));
+      const { machine, id } = started.local.member;
+      const peers = machine.members.list().filter((one) => one.id !== id);
+      tell(...partingLines(started.config, { settings, isStray, peers }));
     }
     return 0;
   }

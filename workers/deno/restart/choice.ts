@@ -13,7 +13,7 @@ import {
 import { ADDRESS_COUNT_MAX, pinsMember, shareUrl, type Shorthand } from "#core/etcd/join/shorthand.ts";
 import { shownName } from "#core/etcd/story.ts";
 import { type HeldMember, isKnown, isStopped, memberIn, membersInFolder } from "./folder.ts";
-import { resumeLines, resumingLine, startOverLine } from "./hints.ts";
+import { resumeLines, resumingLine } from "./hints.ts";
 
 export interface Command {
   readonly args: readonly string[];
@@ -83,7 +83,8 @@ function meantByName(given: FlagValues, { isTerminal, shorthand }: Command): Hel
 function choices(members: readonly HeldMember[]): Refusal {
   return refusal(
     `this folder holds ${members.length} members that this command could start`,
-    [...resumeLines(members), startOverLine()].join("\n"),
+    // They may belong to several clusters, so no data is offered for deletion.
+    [...resumeLines(members), "To found a new, empty cluster instead, give a new --name."].join("\n"),
   );
 }
 

@@ -12,6 +12,7 @@ import { isLoopback } from "#core/etcd/setup/hosts.ts";
 import { listed, shownName } from "#core/etcd/story.ts";
 import { joinCommand } from "#core/etcd/usage_hints.ts";
 import type { MemberInfo } from "#core/member/io.ts";
+import { clusterDataDirs } from "./cluster_data.ts";
 import { type HeldMember, isKnown, isStopped, memberIn, membersInFolder } from "./folder.ts";
 
 export function resumingLine(
@@ -86,14 +87,19 @@ function holds({ name, joined, start, cluster }: HeldMember, member: MemberInfo)
   return start.peerUrls.some((url) => member.peerUrls.includes(url));
 }
 
-/**
- * For a member that has stopped.
- * @param end.settings all that it ran with; null if a short command brings them back.
- * @param end.isStray by its diagnosis at the stop.
- */
+interface Ending {
+  /** All that it ran with; null if a short command brings them back. */
+  readonly settings: FlagValues | null;
+  /** By its diagnosis at the stop. */
+  readonly isStray: boolean;
+  /** The other members of its cluster. */
+  readonly peers: readonly MemberInfo[];
+}
+
+/** For a member that has stopped. */
 export function partingLines(
   { name, dataDir }: Pick<HeldMember, "name" | "dataDir">,
-  { settings, isStray }: { readonly settings: FlagValues | null; readonly isStray: boolean },
+  { settings, isStray, peers }: Ending,
 ): string[] {
   if (!hasFolder()) {
     return [singleLine(`The folder in which ${shownName(name)} was started no longer exists.`)];
@@ -109,7 +115,7 @@ export function partingLines(
     ];
   }
   const lead = `To start ${shownName(name)} again, run this in ${Deno.cwd()}:`;
-  return [singleLine(lead), singleLine(`  ${command}`), startOverLine(dataDir)];
+  return [singleLine(lead), singleLine(`  ${command}`), startOverLine(dataDir, peers)];
 }
 
 function hasFolder(): boolean {
@@ -127,13 +133,10 @@ function wholeCommand(settings: FlagValues): string {
   return `${FLOTILLA} member ${flagText(flags)}`.trimEnd();
 }
 
-export function startOverLine(ownDataDir?: string): string {
-  const dataDirs = membersInFolder().map(({ dataDir }) => dataDir);
-  if (ownDataDir && !dataDirs.some((one) => resolve(one) === resolve(ownDataDir))) dataDirs.push(ownDataDir);
+function startOverLine(ownDataDir: string, peers: readonly MemberInfo[]): string {
+  const dataDirs = listed(clusterDataDirs(ownDataDir, peers), "and");
   return singleLine(
-    `To start over without the keys, stop all members and delete their data: here, ${
-      listed(dataDirs, "and")
-    }.`,
+    `To start over without the keys, stop all members of this cluster and delete their data: here, ${dataDirs}.`,
   );
 }
 
