@@ -26,5 +26,5 @@ if (Deno.args[0] === "env") {
   await import("./require_deno.js");
   requirePackages("page");
   const args = denoArguments("member", Deno.execPath()).map((word) => word.replace(pathOf(""), ""));
-  words = ["--preload=./workers/command/preload.js", ...args];
+  words = [...["preload", "refuse_suspend"].map((name) => `--preload=./workers/command/${name}.js`), ...args];
 }

@@ -2,6 +2,7 @@
 // The launcher as the tasks in deno.json start it: `deno task sizing` is `flotilla sizing`.
 
 import "./require_deno.js";
+import "./task_suspend.js";
 import { run } from "./main.js";
 
 // A task starts in the root of the clone, but users name files from the folder where they typed it.
