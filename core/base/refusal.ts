@@ -13,10 +13,15 @@ export function refusal(message: string, remedy: string): Refusal {
   return { kind: "refused", message, remedy };
 }
 
+/** Deno's advice names a flag that only Deno has. */
+const GUARDED_PATH = /^Requires all access to ".*", run again with the --allow-all flag$/s;
+const GUARDED_CAUSE =
+  "Deno guards /dev, /proc and /sys, and Flotilla runs without the permission to use them";
+
 /** Returns an exception's message, for display. */
 export function errorText(error: unknown): string {
   // Deno appends the error's number and the failed call, which mean nothing to a user.
   return error instanceof Error
-    ? error.message.replace(/ \(os error \d+\)(?:: \w+(?= '))?/, "")
+    ? error.message.replace(/ \(os error \d+\)(?:: \w+(?= '))?/, "").replace(GUARDED_PATH, GUARDED_CAUSE)
     : String(error);
 }

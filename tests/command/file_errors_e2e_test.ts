@@ -44,6 +44,18 @@ Deno.test("a mistake with a file is reported in one sentence by every subcommand
   });
 });
 
+toolTest([LINUX], "a path that Deno guards is refused with its cause", (t) =>
+  withBench(async ({ root }) => {
+    for (const command of ["member --data-dir", "member --config-file", "restore", "run"]) {
+      await t.step(command, async () => {
+        const { code, stderr } = await runTask([...command.split(" "), "/dev/shm/bad"], { cwd: root });
+
+        assert.notEqual(code, 0);
+        assert.match(stderr, /^(bundling .*\n)?.*\/dev\/shm\/bad.*Deno guards \/dev.*\n$/);
+      });
+    }
+  }));
+
 /** In each command, "huge" is the file. */
 const READERS = [
   "run huge",

@@ -15,6 +15,22 @@ const CAUSES = {
   ELOOP: ["its symbolic links form a loop", "符号链接形成了循环"],
 };
 
+/** Only --allow-all opens these folders, and no command asks for that. */
+const GUARDED = [
+  "Deno guards /dev, /proc and /sys, and Flotilla runs without the permission to use them",
+  "Deno 限制对 /dev、/proc 和 /sys 的访问，而 Flotilla 运行时没有这项权限",
+];
+
+/**
+ * @param {unknown} error
+ * @returns {string | undefined} the path, if the error is that Deno guards it
+ */
+export function guardedPathOf(error) {
+  return error instanceof Error
+    ? /^Requires all access to "(.*)", run again/s.exec(error.message)?.[1]
+    : undefined;
+}
+
 /**
  * @param {unknown} error
  * @param {string} [language]
@@ -22,6 +38,10 @@ const CAUSES = {
  */
 export function fileErrorSentence(error, language = "en") {
   if (!(error instanceof Error)) return null;
+  const guarded = guardedPathOf(error);
+  if (guarded !== undefined) {
+    return language === "zh" ? `${guarded}：${GUARDED[1]}` : `${guarded}: ${GUARDED[0]}`;
+  }
   // Deno names the path only in its message.
   const { code = "", path = /\(os error \d+\): \w+ '(.*)'$/s.exec(error.message)?.[1] } =
     /** @type {NodeJS.ErrnoException} */ (error);

@@ -22,6 +22,7 @@ import { reachOf, takenPortHints, usageHints } from "#core/etcd/usage_hints.ts";
 import type { StartRefusal } from "#core/etcd/start/first_start.ts";
 import type { StopReason } from "#core/member/driver.ts";
 import { type ReleaseName, RELEASES } from "#core/member/release.ts";
+import { fileErrorSentence, guardedPathOf } from "../command/file_error.js";
 import { NEXT_STEP } from "./diagnosis/cluster_watch.ts";
 import { exists } from "./disk/files.ts";
 import { isConsoleJson, type Log, openLog, writeFatal, writeStory } from "./process/log.ts";
@@ -283,4 +284,9 @@ function refuse({ message, remedy, ways }: StartRefusal): number {
   return EXIT_FAILED;
 }
 
-process.exit(await main());
+function refuseGuardedPath(error: unknown): number {
+  if (guardedPathOf(error) === undefined) throw error;
+  return refuse(refusal(`cannot use ${fileErrorSentence(error)}`, "choose a path outside these folders"));
+}
+
+process.exit(await main().catch(refuseGuardedPath));
