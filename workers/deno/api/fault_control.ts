@@ -3,6 +3,7 @@
 
 import type http from "node:http";
 import { fromUtf8 } from "#core/base/bytes.ts";
+import { FLOTILLA } from "#core/base/command_name.ts";
 import { parsedJson } from "#core/base/json.ts";
 import { type FaultReport, LAGGING_QUERY, NO_FAULTS, readFaults } from "#core/etcd/link_faults.ts";
 import type { Member } from "#core/member/member.ts";
@@ -22,13 +23,34 @@ interface Parts {
   readonly options: MemberOptions;
 }
 
+/** What keeps a member from serving its trace by default, and so from taking faults. */
+interface Obstacles {
+  readonly isStatic: boolean;
+  readonly isTraceGiven: boolean;
+  readonly lacksGateway: boolean;
+}
+
+function flagObjection({ isStatic, isTraceGiven, lacksGateway }: Obstacles): string | null {
+  if (isStatic) {
+    return "faults are off in a member whose peers are listed or discovered by etcd's flags; start a cluster with " +
+      `${FLOTILLA} cluster start, or with ${FLOTILLA} member and --join`;
+  }
+  const remedies = [
+    ...(isTraceGiven ? ["without --experimental-flotilla-trace (also in its member/start.json)"] : []),
+    ...(lacksGateway ? ["with --enable-grpc-gateway"] : []),
+  ];
+  return remedies.length === 0
+    ? null
+    : `faults are off by this member's flags; start it ${remedies.join(" and ")}`;
+}
+
 export class FaultControl {
   readonly #parts: Parts;
-  readonly #tracesByDefault: boolean;
+  readonly #flagObjection: string | null;
 
-  constructor(parts: Parts, tracesByDefault: boolean) {
+  constructor(parts: Parts, obstacles: Obstacles) {
     this.#parts = parts;
-    this.#tracesByDefault = tracesByDefault;
+    this.#flagObjection = flagObjection(obstacles);
   }
 
   /** Call this after each step. Once authentication is on, no request could end a fault any more. */
@@ -68,13 +90,11 @@ export class FaultControl {
   #objection({ socket, headers }: http.IncomingMessage): string | null {
     const isLocal = /^(::1$|(::ffff:)?127\.)/.test(socket.remoteAddress ?? "");
     if (!isLocal || "x-forwarded-for" in headers) {
-      return "faults are injected only from the member's own machine";
+      return "faults are injected only from the member's own machine; run the command there, with no proxy";
     }
-    if (!this.#tracesByDefault) {
-      return "faults need a member that serves its trace by default, which this one's flags prevent";
-    }
+    if (this.#flagObjection !== null) return this.#flagObjection;
     return this.#parts.member.machine.auth.enabled
-      ? "faults cannot be injected while authentication is on"
+      ? `faults cannot be injected while authentication is on; turn it off with ${FLOTILLA} ctl --user root auth disable`
       : null;
   }
 }

@@ -95,7 +95,11 @@ export class MemberServices {
     this.#trace = config.traceServed || isByDefault
       ? new TraceStream(member, options.id, { isByDefault })
       : null;
-    this.#faults = new FaultControl({ ...parts, findLagging }, isByDefault);
+    this.#faults = new FaultControl({ ...parts, findLagging }, {
+      isStatic: !parts.tracesByDefault,
+      isTraceGiven: config.isTraceGiven,
+      lacksGateway: !config.jsonGateway,
+    });
     const metrics = {
       api: this.#api,
       member,

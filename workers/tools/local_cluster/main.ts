@@ -5,9 +5,11 @@ import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
 import type { Placement } from "#core/cluster/sites/placement.ts";
 import { parsePlacement, printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { pathOf } from "../../command/project.js";
+import type { Login } from "../../deno/client/api_client.ts";
 import { exists } from "../../deno/disk/files.ts";
 import { helpOf } from "../../command/flags.js";
 import { type ArgumentsOf, defineCommand, expect, runTool, UsageError } from "../cli/tool.ts";
+import { ApiCluster, TAKES_NO_FAULTS } from "./api_cluster.ts";
 import { askRunner, CONTROL_PORT, isListening } from "./cluster_control.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { ClusterOperator } from "./cluster_operator.ts";
@@ -20,6 +22,7 @@ import { VERBS } from "./run_request.ts";
 import { runCluster } from "./start.ts";
 import { dataLocation, quorumNote } from "./startup.ts";
 import { viewCluster } from "./view.ts";
+import type { WaitOptions } from "./waiting.ts";
 
 const CLUSTER = defineCommand({
   name: `${FLOTILLA} cluster`,
@@ -52,7 +55,8 @@ run controls the cluster from another terminal. A and B are sites, members, or t
   wait                   wait until there is a leader
   list, status           print the processes, or the members with the leader and faults
 
-Members that you started yourself on this machine take isolate, cut, delay, heal, wait and status.`,
+Members that you started yourself on this machine take isolate, cut, delay, heal, wait and status. Those
+that take no faults, such as a static cluster's or etcd's own, take status.`,
   operandsMax: Infinity,
   takesProgram: true,
   flags: {
@@ -74,7 +78,7 @@ Members that you started yourself on this machine take isolate, cut, delay, heal
     learner: { help: "run add: add a learner" },
     user: {
       value: "NAME:PASSWORD",
-      help: "run add, promote, remove: the login, if authentication is on (default: $ETCDCTL_USER)",
+      help: "run add, promote, remove, status: the login, if authentication is on (default: $ETCDCTL_USER)",
     },
     f: { value: "FILE", help: "the Procfile" },
     p: {
@@ -219,7 +223,7 @@ async function run(flags: Flags, port: number, words: readonly string[]): Promis
     "--json applies only to run status, run wait and start",
   );
   const switches = (["json", "learner"] as const).filter((name) => flags[name]).map((name) => `--${name}`);
-  const user = ["add", "promote", "remove"].includes(verb)
+  const user = ["add", "promote", "remove", "status"].includes(verb)
     ? flags.user ?? Deno.env.get("ETCDCTL_USER")
     : null;
   const [, name, password = Deno.env.get("ETCDCTL_PASSWORD") ?? ""] =
@@ -228,11 +232,26 @@ async function run(flags: Flags, port: number, words: readonly string[]): Promis
   const request = [...words, ...switches], options = { login, onWait: console.error };
   const isRunnerMeant = flags.p !== null || Deno.env.has("GOREMAN_RPC_PORT") || !VERBS.includes(verb) ||
     await isListening(port);
-  const byHand = isRunnerMeant ? null : await HandCluster.find();
-  for (const line of await (byHand?.perform(request, options) ?? askRunner(port, request, options))) {
-    console.log(line);
-  }
+  const byHand = isRunnerMeant ? null : await askHandMembers(request, options);
+  for (const line of byHand ?? await askRunner(port, request, options)) console.log(line);
   return 0;
+}
+
+/** @returns the lines to print, or null if no member answers. */
+async function askHandMembers(
+  request: readonly string[],
+  options: WaitOptions & { readonly login: Login | undefined },
+): Promise<readonly string[] | null> {
+  const isStatus = request[0] === "status";
+  const cluster = await HandCluster.find().catch((error) => {
+    if (!(isStatus && error instanceof ClusterError)) throw error;
+    return null;
+  });
+  if (cluster !== null) return await cluster.perform(request, options);
+  const others = await ApiCluster.find(options.login ?? null);
+  if (others === null) return null;
+  if (!isStatus) throw new ClusterError(TAKES_NO_FAULTS);
+  return await others.statusLines(request.includes("--json"));
 }
 
 function placementOf({ members, sites, rtt }: Flags): Placement {

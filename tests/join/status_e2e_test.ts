@@ -1,0 +1,59 @@
+// `cluster run` with members that take no faults.
+
+import assert from "node:assert/strict";
+import { eventually } from "#workers/tools/local_members/member_process.ts";
+import { etcdctl } from "../support/etcdctl.ts";
+import { baseMemberFlags, type Bench, LINUX, toolTest } from "../support/tools.ts";
+import { privateCases } from "./private_cases.ts";
+import { put, Terminal } from "./terminal.ts";
+
+const PORTS = [[2379, 12380], [22379, 22380], [32379, 32380]] as const;
+const LIST = PORTS.map(([, port], at) => `infra${at + 1}=http://127.0.0.1:${port}`).join();
+
+async function run(bench: Bench, words: string): Promise<string> {
+  return (await new Terminal(bench, `flotilla cluster run ${words}`).ended).text;
+}
+
+function tutorialFlags(bench: Bench): string[][] {
+  return PORTS.map((ports, at) => baseMemberFlags(bench, `infra${at + 1}`, ports, "--initial-cluster", LIST));
+}
+
+const writes = (port: number) => eventually("a write", async () => await put(port, "key") || null);
+
+await privateCases(import.meta, {
+  async "the tutorials' static cluster tells its status, and says what would allow a fault"(bench) {
+    const members = tutorialFlags(bench).map((flags) => bench.member(flags));
+    for (const [port] of PORTS) await writes(port);
+
+    assert.match(
+      await run(bench, "status"),
+      /infra1 +running.*\ninfra2 +running.*\ninfra3 +running.*\nThe leader is infra/,
+    );
+    assert.match(await run(bench, "isolate infra1"), /etcd's flags; start a cluster with .*cluster start/);
+
+    await members[0]!.kill();
+    await writes(22379);
+    assert.match(await run(bench, "status"), /infra1 +stopped.*\nThe leader is infra[23]/);
+  },
+
+  async "etcd's members tell their status too"(bench) {
+    for (const flags of tutorialFlags(bench).slice(0, 2)) bench.run("etcd", flags);
+    for (const port of [2379, 22379]) await writes(port);
+
+    const { members, leader } = JSON.parse(/\{.*\}/s.exec(await run(bench, "status --json"))![0]);
+
+    assert.deepEqual(members.map(({ running }) => running), [true, true, false]);
+    assert.match(leader, /infra[12]/);
+    assert.match(await run(bench, "isolate infra1"), /take only status.*cluster start/);
+  },
+
+  async "with authentication, the status needs a login, and a refused fault names the way out"(bench) {
+    await new Terminal(bench, "flotilla member").serving();
+    await etcdctl("localhost:2379", "user", "add", "root:secret");
+    await etcdctl("localhost:2379", "auth", "enable");
+
+    assert.match(await run(bench, "status"), /needs a login.*--user/);
+    assert.match(await run(bench, "status --user root:secret"), /default +running\nThe leader is default/);
+    assert.match(await run(bench, "isolate default"), /auth disable/);
+  },
+}, (name, run) => toolTest([LINUX, "ip", "script", "node", "etcd", "etcdctl"], name, run));
