@@ -9,6 +9,8 @@ import { PLAY } from "#workers/command/play.js";
 import { helpOf } from "#workers/command/flags.js";
 
 export const REFERENCE_FILE = pathOf("docs/reference.md");
+/** The sections that no table can supply, in Markdown. */
+const MEMBER_RULES_FILE = pathOf("tests/command/reference_members.txt");
 
 export async function referenceText(): Promise<string> {
   const { stdout } = await new Deno.Command("node", { args: [pathOf("bin/flotilla.cjs"), "--help"] })
@@ -24,7 +26,8 @@ export async function referenceText(): Promise<string> {
 
 # Reference
 
-[Commands](#commands) · [The console](#the-console) · [The scenario language](#the-scenario-language)
+[Commands](#commands) · [Resuming a member](#resuming-a-member) · [Signals](#signals) ·
+[The console](#the-console) · [The scenario language](#the-scenario-language)
 
 ## Commands
 
@@ -34,6 +37,7 @@ ${commands.map(([, name, about]) => `| [\`${name}\`](#${name}) | ${about} |`).jo
 
 ${sections.join("\n\n")}
 
+${Deno.readTextFileSync(MEMBER_RULES_FILE)}
 ## The console
 
 In the web UI, the browser's JavaScript console has the object \`flotilla\`. \`flotilla.help()\` prints this:
