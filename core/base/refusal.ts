@@ -14,9 +14,14 @@ export function refusal(message: string, remedy: string): Refusal {
 }
 
 /** Deno's advice names a flag that only Deno has. */
-const GUARDED_PATH = /^Requires all access to ".*", run again with the --allow-all flag$/s;
+const GUARDED_PATH = /^Requires all access to "(.*)", run again with the --allow-all flag$/s;
 const GUARDED_CAUSE =
   "Deno guards /dev, /proc and /sys, and Flotilla runs without the permission to use them";
+
+/** The path, if the error is that Deno guards it. */
+export function guardedPathOf(error: unknown): string | undefined {
+  return error instanceof Error ? GUARDED_PATH.exec(error.message)?.[1] : undefined;
+}
 
 /** Returns an exception's message, for display. */
 export function errorText(error: unknown): string {

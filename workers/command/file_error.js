@@ -23,22 +23,12 @@ const GUARDED = [
 
 /**
  * @param {unknown} error
- * @returns {string | undefined} the path, if the error is that Deno guards it
- */
-export function guardedPathOf(error) {
-  return error instanceof Error
-    ? /^Requires all access to "(.*)", run again/s.exec(error.message)?.[1]
-    : undefined;
-}
-
-/**
- * @param {unknown} error
  * @param {string} [language]
  * @returns {string | null} null for any other kind of error
  */
 export function fileErrorSentence(error, language = "en") {
   if (!(error instanceof Error)) return null;
-  const guarded = guardedPathOf(error);
+  const guarded = /^Requires all access to "(.*)", run again/s.exec(error.message)?.[1];
   if (guarded !== undefined) {
     return language === "zh" ? `${guarded}：${GUARDED[1]}` : `${guarded}: ${GUARDED[0]}`;
   }

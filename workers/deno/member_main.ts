@@ -22,12 +22,11 @@ import { reachOf, takenPortHints, usageHints } from "#core/etcd/usage_hints.ts";
 import type { StartRefusal } from "#core/etcd/start/first_start.ts";
 import type { StopReason } from "#core/member/driver.ts";
 import { type ReleaseName, RELEASES } from "#core/member/release.ts";
-import { fileErrorSentence, guardedPathOf } from "../command/file_error.js";
 import { NEXT_STEP } from "./diagnosis/cluster_watch.ts";
 import { exists } from "./disk/files.ts";
 import { isConsoleJson, type Log, openLog, writeFatal, writeStory } from "./process/log.ts";
 import { startMember } from "./member_host.ts";
-import { type Refusal, refusal } from "#core/base/refusal.ts";
+import { errorText, guardedPathOf, type Refusal, refusal } from "#core/base/refusal.ts";
 import { announceFaults, handOverLines, narrate, narrateOwnCatchUp, type Tell } from "./narration.ts";
 import type { ListenRefusal } from "./net/listen.ts";
 import { type Choice, chooseMember } from "./restart/choice.ts";
@@ -285,8 +284,9 @@ function refuse({ message, remedy, ways }: StartRefusal): number {
 }
 
 function refuseGuardedPath(error: unknown): number {
-  if (guardedPathOf(error) === undefined) throw error;
-  return refuse(refusal(`cannot use ${fileErrorSentence(error)}`, "choose a path outside these folders"));
+  const path = guardedPathOf(error);
+  if (path === undefined) throw error;
+  return refuse(refusal(`cannot use ${path}: ${errorText(error)}`, "choose a path outside these folders"));
 }
 
 process.exit(await main().catch(refuseGuardedPath));
