@@ -149,3 +149,12 @@ pageWalk("a paused load sets no timers, and goes on with the clock", 1, async ({
   await page.evaluate(() => flotilla.resumeClock());
   await page.locator("[data-load]").waitFor();
 });
+
+pageWalk("a branch from the chapter of a write carries that write out", 1, async ({ page }) => {
+  await begin(page);
+  await write(page, "a", "b");
+
+  await writeAfter(page, "a", "c");
+
+  await chapterOf(page, "a=v").getByText("committed").waitFor();
+});

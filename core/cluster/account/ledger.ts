@@ -69,6 +69,14 @@ export class Ledger {
     this.#store({ ...this.#sections.get(this.current)!, heading });
   }
 
+  noteReceipt(id: number): void {
+    const section = this.#sections.get(id);
+    const isNewest = id === this.current;
+    if (section && isNewest && section.atMs < this.nowMs) {
+      this.#store({ ...section, receivedAtMs: this.nowMs });
+    }
+  }
+
   /** Older recordings spread an action's parts over several milliseconds. Its moment is that of the last. */
   redate(): void {
     this.#store({ ...this.#sections.get(this.current)!, atMs: this.nowMs });

@@ -22,6 +22,8 @@ export interface Section {
   readonly counts?: LoadCounts & { readonly atMs: number };
   /** Under a request's heading: each change of its fate, in order. */
   readonly fates?: readonly { readonly atMs: number; readonly fate: Fate }[];
+  /** Under a request's heading: when a live member got it, if that was later, and before the next action. */
+  readonly receivedAtMs?: number;
   /** Under a write's heading: its entry, once a leader has appended it. */
   readonly appended?: Pick<Commit, "leader" | "entry"> & { readonly atMs: number };
 }

@@ -159,7 +159,7 @@ export class Requests {
     let line = [...this.#unreceived].find(({ request }) =>
       JSON.stringify([request!.member, request!.summary]) === key
     );
-    this.#unreceived.delete(line!);
+    if (this.#unreceived.delete(line!)) this.#ledger.noteReceipt(line!.request!.section);
     for (const request of this.#open) {
       // A member takes a request up again after it has waited for a token or become the leader.
       const isSame = request.member === member && request.requestId === requestId && !request.isAnswered;

@@ -278,7 +278,11 @@ Deno.test("a handover that times out names what held it up", () => {
     pass(60);
   });
   const down = holdUpAfter(({ act }, member) => act(member, "crash"));
+  const mute = holdUpAfter(({ run, leader, followers: [, other] }, from) => {
+    for (const to of [leader, other]) run.act({ kind: "link", from, to, settings: { lossPerMille: 1_000 } });
+  });
 
+  assert.deepEqual(mute, { kind: "told" });
   assert.deepEqual(slow, { kind: "behind", match: 8, last: 9 });
   assert.deepEqual(down, { kind: "unreachable", obstacle: "down" });
 });

@@ -73,13 +73,14 @@ export class RunChapters {
   readonly open = ({ id, atMs }: Pick<Chapter, "id" | "atMs">): void => {
     const { page, player, panels } = this.#session;
     panels.chapterId = id;
-    page.act(player.pauseAt(Math.ceil(atMs)));
+    const chapter = this.all.find((one) => one.id === id);
+    page.act(player.pauseAt(chapter ? startMsOf(chapter) : Math.ceil(atMs)));
   };
 
-  #isAtStartOf({ atMs }: Chapter): boolean {
+  #isAtStartOf(chapter: Chapter): boolean {
     const { player } = this.#session;
     // The first chapter can begin before the first moment that can be shown.
-    const startMs = Math.max(Math.ceil(atMs), player.span?.fromMs ?? 0);
+    const startMs = Math.max(startMsOf(chapter), player.span?.fromMs ?? 0);
     return Math.floor(player.pastMs ?? this.#presentMs) === Math.floor(startMs);
   }
 
@@ -94,4 +95,9 @@ export class RunChapters {
     const first = sections.find(({ heading }) => heading.kind === "crash");
     return sections.map((one) => one === first ? { ...one, isScripted: true } : one);
   }
+}
+
+/** A branch from before its member got a request would tell of that request, and never carry it out. */
+function startMsOf({ atMs, sections: [first] }: Chapter): number {
+  return Math.ceil(first?.atMs === atMs ? first.receivedAtMs ?? atMs : atMs);
 }
