@@ -148,7 +148,7 @@ function select(size: number): void {
   font-variant-numeric: tabular-nums;
 }
 table {
-  --mark: clamp(12px, 1.8cqi, 18px);
+  --mark: 12px;
   /* The downtime's column holds a figure, and then the plot. */
   --figure-width: 64px;
 }
@@ -263,11 +263,18 @@ summary {
 .narrow {
   display: none;
 }
-/* Only the first lesson has room. The other figures are in a row's details. */
-@container table (max-width: 679.9px) {
+@container table (min-width: 900px) {
   table {
-    --mark: clamp(9px, 3.4cqi, 18px);
+    --mark: 18px;
   }
+}
+@container table (max-width: 339.9px) {
+  table {
+    --mark: 9px;
+  }
+}
+/* Only the members have room. Downtime and cost are in a row's details. */
+@container table (max-width: 679.9px) {
   .wide,
   .gloss {
     display: none;

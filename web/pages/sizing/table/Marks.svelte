@@ -12,7 +12,7 @@ let { count, kind }: { count: number; kind: "up" | "down" | "copy" } = $props();
 <style>
 .marks {
   display: flex;
-  gap: calc(var(--mark) / 5);
+  gap: calc(var(--mark) / 6);
 }
 i {
   box-sizing: border-box;
@@ -31,7 +31,7 @@ i {
   background: var(--ink);
 }
 .copy {
-  gap: calc(var(--mark) / 9);
+  gap: 2px;
 }
 .copy i {
   width: calc(var(--mark) / 2);
