@@ -6,6 +6,7 @@ import {
   holds,
   isCommitted,
   isCut,
+  isEntryOf,
   isStopped,
   isStopping,
   member,
@@ -206,7 +207,8 @@ const LINES: readonly Claim[] = [
   [
     "committed",
     /^Committed|committed, but no response/,
-    ({ deed, history }) => !history.isSafe || isCommitted(history, deed!.written),
+    ({ deed, history }) =>
+      !history.isSafe || [...history.log.values()].some(({ label }) => isEntryOf(deed!, label)),
   ],
   [
     "copies",
@@ -330,7 +332,7 @@ const REASONS: readonly Claim[] = [
       const { term, label } = history.log.get(+index) ?? {};
       const isLate = /after all/.test(line.text);
       return !history.isSafe ||
-        (label === deed!.written && history.leaders.has(`${name} ${term}`) &&
+        (isEntryOf(deed!, label) && history.leaders.has(`${name} ${term}`) &&
           (!isLate || member(now, name)?.view?.term === term || member(now, name)?.view?.role !== "leader"));
     },
   ],
@@ -339,7 +341,7 @@ const REASONS: readonly Claim[] = [
     /Entry (\d+) was from term (\d+), and (\w+) led term (\d+)\..*not enough.* had entry (\d+), from its own/,
     ({ history: { log, leaders, isSafe }, deed }, index, old, name, term, later) =>
       !isSafe ||
-      (log.get(+index)?.label === deed!.written && log.get(+index)?.term === +old && +old < +term &&
+      (isEntryOf(deed!, log.get(+index)?.label) && log.get(+index)?.term === +old && +old < +term &&
         log.get(+later)?.term === +term && leaders.has(`${name} ${term}`)),
   ],
   [
