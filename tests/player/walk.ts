@@ -282,12 +282,14 @@ class Visitor {
 
   /** An action never starts a paused clock. */
   async #act(action: () => Promise<unknown>): Promise<void> {
-    const { player } = this, wasPaused = player.state === "paused";
+    const { player } = this, wasPaused = player.state === "paused", { left } = player.lane;
     this.#forgetFrom(this.ms);
     action().catch((error) => assert(!(error instanceof TypeError), error));
     await this.#tab.loop.pass(wasPaused ? 400 : this.prng.pick([150, 300]));
     await this.#tab.loop.settle(Promise.allSettled([player.branching]));
-    if (wasPaused) assert.equal(player.state, "paused");
+    // Undoing a branch's first action returns to the moment at which the other run was left.
+    const hasReturned = player.lane === left?.lane && player.state === "rewound";
+    if (wasPaused && !hasReturned) assert.equal(player.state, "paused");
   }
 
   /** Looking never changes the run. */

@@ -104,7 +104,7 @@ Deno.test("a run that is ready after its visitor has left does not enter the sta
   run.advanceTo(50);
   const { StageHandle } = await import("#web/watch/stage/stage.svelte.ts");
   const player = { runs: { open: () => assert.fail("it has opened a run") } };
-  const stage = new StageHandle(player as never, null);
+  const stage = new StageHandle(player as never, { stageOwner: null, address: null });
 
   const opening = WatchedRun.open({} as Session, stage, { run: runFileToText(fileOf(run)), atMs: 50 });
   stage.release();

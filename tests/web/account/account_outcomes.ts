@@ -47,16 +47,16 @@ const PROGRESS: readonly Progress[] = [
   { kind: "forwarded", member: A, leader: B, obstacle: "cut" },
   { kind: "unconfirmed", leader: A, tally: ALONE },
   { kind: "undecided", leader: A, tally: ALONE },
-  { kind: "handover", leader: A, target: B, holdUp: { kind: "unreachable", obstacle: "cut" } },
-  { kind: "handover", leader: A, target: B, holdUp: { kind: "behind", match: 8, last: 9 } },
-  { kind: "handover", leader: A, target: B, holdUp: { kind: "untold" } },
-  { kind: "handover", leader: A, target: B, holdUp: { kind: "told" } },
   { kind: "replicating", ...COMMIT, tally: tally("stored", "notReceived", "lossy") },
   { kind: "unapplied", ...COMMIT },
   { kind: "discarded", ...LOSS },
   { kind: "unreceived", member: A },
   { kind: "passedOn", member: A },
   { kind: "unknown" },
+  { kind: "handover", leader: A, target: B, holdUp: { kind: "unreachable", obstacle: "cut" } },
+  { kind: "handover", leader: A, target: B, holdUp: { kind: "behind", match: 8, last: 9 } },
+  { kind: "handover", leader: A, target: B, holdUp: { kind: "untold" } },
+  { kind: "handover", leader: A, target: B, holdUp: { kind: "told" } },
 ];
 
 export const OUTCOMES: { readonly [One in Outcome as One["kind"]]: readonly Omit<One, "kind">[] } = {
