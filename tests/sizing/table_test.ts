@@ -9,7 +9,7 @@ import { survivalAnswer } from "#core/teaching/sizing/answers/survival.ts";
 import { ANSWER_ZH } from "#core/teaching/sizing/answers/zh.ts";
 import { ETCD_PRICES } from "#core/teaching/sizing/etcd_prices.ts";
 import { backlogUnderLoad, keepsUp } from "#core/teaching/sizing/measured/heavy_load.ts";
-import { finish, runTask, SIZES, tableTasks } from "#core/teaching/sizing/mod.ts";
+import { finish, runTask, tableTasks } from "#core/teaching/sizing/mod.ts";
 import { describe, describeText, usualCluster } from "#core/teaching/sizing/model/description.ts";
 import { availabilityOf, everySize, linkCeilingOf } from "#core/teaching/sizing/model/sizes_compared.ts";
 import { fieldsIn, roundTripsIn, withTableSettings } from "#web/pages/sizing/link.ts";
