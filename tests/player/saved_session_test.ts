@@ -19,6 +19,7 @@ pageTest("a saved session has an added member, also after a reload", "site", asy
   await page.evaluate(() => flotilla.addMember(true));
   await waitForAllMembers(page);
   assert.deepEqual(await savedStates(page), ["running", "running", "running", "running"]);
+  await pauseUntilKept(page);
 
   await page.reload();
   await page.waitForFunction(() => flotilla.leader() !== null);
@@ -26,6 +27,7 @@ pageTest("a saved session has an added member, also after a reload", "site", asy
   await waitForAllMembers(page);
   await page.evaluate(() => flotilla.crash("infra4"));
   assert.deepEqual(await savedStates(page), ["running", "running", "running", "stopped"]);
+  await pauseUntilKept(page);
 });
 
 pageTest("the account of a saved session explains its writes", "site", async ({ page }) => {
@@ -42,6 +44,13 @@ pageTest("the account of a saved session explains its writes", "site", async ({ 
   await page.getByText("in this recording").waitFor();
   await accountOf(page).getByText(/once [23] of 3 disks had it/).first().waitFor();
 });
+
+async function pauseUntilKept(page: Page): Promise<void> {
+  await page.evaluate(() => flotilla.pauseClock());
+  // A fixed stretch of the tab's virtual time, so that what follows does not depend on when the save ends.
+  await page.waitForTimeout(2_000);
+  await page.locator("[data-last-run=kept]").waitFor({ state: "attached" });
+}
 
 /** @returns the path of the file. */
 async function saveSession(page: Page): Promise<string> {

@@ -77,8 +77,11 @@ pageTest(
 
     await page.getByRole("tabpanel").getByRole("button", { name: `Restart ${name}` }).click();
     await page.locator(`[data-member=${name}]:not([data-role=stopped])`).waitFor();
-    await page.locator("[data-verdict]").waitFor({ state: "detached" });
     await waitForOneHash(page);
+    await page.evaluate(() => flotilla.pauseClock());
+    await page.locator("[data-verdict]").waitFor({ state: "detached" });
+    // The tab reads the disk again a moment after its last change.
+    await page.waitForTimeout(1_000);
   },
 );
 

@@ -61,6 +61,7 @@ pageTest(
 
     await page.locator(`[data-member=${leader}]`).click({ button: "right" });
     await page.getByRole("menuitem", { name: "Isolate" }).click();
+    await page.evaluate(() => flotilla.speed(1 / 4));
     await page.locator("g.wall").waitFor();
     await expect(page.locator("header .quorum")).toHaveText(
       new RegExp(`${a} and ${b} have it, with none to spare`),
