@@ -133,7 +133,8 @@ const KINDS = {
   },
   "historical watches that match no events": () => {
     const stream = member.send({ kind: "watch", requireLeader: false });
-    const fields = { startRevision: 1, key: utf8("none"), rangeEnd: utf8("nonf") };
+    // A range without keys would be answered from the index at once, so filters leave the events out.
+    const fields = { startRevision: 1, noPut: true, noDelete: true };
     member.handle(...Array.from({ length: 5 }, () => {
       return { kind: "streamMessage", requestId: stream, message: watch(fields) };
     }));

@@ -159,7 +159,7 @@ Deno.test("a branch includes members that have not run in this visit, and member
   run.advanceTo(1_000);
   assert.equal(run.violation, null);
   assert.equal(run.sim.member(added!).state, "running");
-  assert.equal(historian.forkAt(10, { ...how, states: [{ id: unread!, ...running }] }), null);
+  assert.equal(historian.forkAt(10, { ...how, states: [{ id: unread!, ...running }] }).kind, "tooLongAgo");
 });
 
 Deno.test("a branch keeps a message that has been in flight for seconds", () => {
