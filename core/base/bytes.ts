@@ -198,6 +198,8 @@ const UNITS = new Uint16Array(4096);
 
 /** Text of UTF-8 bytes; every byte that is not part of well-formed UTF-8 becomes U+FFFD. */
 export function fromUtf8(bytes: Uint8Array): string {
+  // A user's script runs without type checks, and its text would be garbled.
+  if (typeof bytes === "string") throw new TypeError("fromUtf8 needs bytes, but this is already a string");
   let text = "", count = 0;
   for (let at = 0; at < bytes.length;) {
     // A character takes up to two units.

@@ -103,8 +103,14 @@ export class Experiment extends Simulator {
       this.network.cut(from, to);
     }
     this.join({ ...info, name, clientUrls: clientUrlsOf(place) }, members);
-    this.runUntil(() => this.member(info.id).member?.leader != null, PATIENCE_MS);
+    this.runUntil(() => this.#hasJoined(info.id), PATIENCE_MS);
     return info.id;
+  }
+
+  /** Whether a new member has applied the entry that added it. */
+  #hasJoined(id: MemberId): boolean {
+    const config = this.view(id)?.config;
+    return config !== undefined && [...config.voters, ...config.learners].includes(id);
   }
 
   // --- Time and faults

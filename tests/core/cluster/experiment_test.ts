@@ -113,6 +113,21 @@ Deno.test("a learner that is added during a partition joins the leader's side, a
   assert.equal(cluster.view(learner).leader, cluster.leader());
 });
 
+Deno.test("an added learner knows its role at once, and its watch gives text", () => {
+  const cluster = started(3);
+  const learner = cluster.add({ learner: true });
+  const { role, config } = cluster.view(learner);
+  assert.deepEqual([role, config.learners, config.voters.length], ["learner", [learner], 3]);
+
+  cluster.act({ kind: "promote", member: learner });
+  const { events } = cluster.watch(learner, "x");
+  cluster.put(learner, "x", "1");
+  cluster.runFor(1_000);
+
+  assert.deepEqual(events, [{ kind: "put", key: "x", value: "1", revision: 2 }]);
+  assert.throws(() => fromUtf8(events[0].value), /already a string/);
+});
+
 Deno.test("a watch gets every event, stalls behind a partition, and ends with its member", () => {
   const cluster = started(3);
   const leader = cluster.leader();
