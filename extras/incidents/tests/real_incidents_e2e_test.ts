@@ -17,6 +17,8 @@ import { denoArguments } from "#workers/command/deno_arguments.js";
 import { reportSkipped } from "#tests/support/skipped.ts";
 
 const isWhole = Deno.args.includes("--all");
+/** Before the prompt, a drill starts its members, fills them, and waits half a minute in real time. */
+const PREPARATION_MS_MAX = 300_000;
 const MEMBERS = ["our members", "etcd"] as const;
 /** With which members a usual run plays the shortest way of a case. */
 const USUAL: Readonly<Record<string, (typeof MEMBERS)[number]>> = {
@@ -89,7 +91,7 @@ toolTest(
     const keyboard = drill.stdin!.getWriter();
     const type = (line: string) => keyboard.write(new TextEncoder().encode(`${line}\n`));
     try {
-      await drill.printed(/database space exceeded[^]*infra1\$/);
+      await drill.printed(/database space exceeded[^]*infra1\$/, PREPARATION_MS_MAX);
       await type("sudo etcdctl --endpoints=localhost:2379 alarm list");
       await drill.printed(/alarm:NOSPACE/);
       await type("ssh infra2 hostname; ssh elsewhere hostname");
