@@ -3,13 +3,10 @@
 
 import assert from "node:assert/strict";
 import { COMMAND_NAMES } from "#workers/command/commands.js";
-import { pathOf } from "#workers/command/project.js";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { browserTest } from "../support/browser.ts";
-import { TEST_BROWSER } from "../support/chromium.ts";
 import { singleMemberFlags } from "../support/tools.ts";
-import { install, ISOLATED, machine, packageTest } from "./installed_package.ts";
-import { shellWord } from "#core/base/shell_word.ts";
+import { followPrintedCommands, install, machine, packageTest } from "./installed_package.ts";
 import { assertServesOnlyTheSite } from "./site_requests.ts";
 
 packageTest("the README's command installs a package with licences and without sources", async () => {
@@ -25,13 +22,6 @@ packageTest("the README's command installs a package with licences and without s
     assert(notices.includes(`## ${name} - `), name);
   }
   assert.match(await machine.run("flotilla sizing 3+2"), /^Survives losing any two members/m);
-});
-
-packageTest("npm pack in a bare clone says what to run first", async () => {
-  const { code, output } = await machine.start("cd clone && npm pack").ended;
-
-  assert.notEqual(code, 0);
-  assert.match(output, /run `npm install` in this folder first/);
 });
 
 packageTest("every installed subcommand starts, and prints no command that needs a clone", async () => {
@@ -92,16 +82,6 @@ packageTest("the installed page server hands out nothing but the site", async ()
   await play.kill("SIGTERM");
 });
 
-for (const [folder, flotilla] of [["clone", "./flotilla"], ["newcomer", "flotilla"]]) {
-  packageTest(`printed commands lead from \`${flotilla} member\` to a cluster that survives`, async () => {
-    const newcomer = [
-      ...["env", `CHROMIUM=${TEST_BROWSER}`, Deno.execPath(), "run", "-A"],
-      ...["--config", pathOf("deno.json"), pathOf("tests/join/printed_commands.ts"), `${flotilla} member`],
-    ];
-
-    // The private network has no registry, so a clone's first command downloads its packages outside.
-    await machine.run(`mkdir -p ${folder} && cd ${folder} && ${flotilla} member --version
-      timeout -s KILL 600 ${ISOLATED} ${newcomer.map(shellWord).join(" ")}
-      rm -r default.etcd *.joined.etcd`);
-  });
-}
+packageTest("printed commands lead from `flotilla member` to a cluster that survives", async () => {
+  await followPrintedCommands("newcomer", "flotilla");
+});

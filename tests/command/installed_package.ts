@@ -2,6 +2,7 @@
 
 import { shellWord } from "#core/base/shell_word.ts";
 import { pathOf } from "#workers/command/project.js";
+import { TEST_BROWSER } from "../support/chromium.ts";
 import { IN_PRIVATE_NETWORK } from "../support/private_network.ts";
 import { UserMachine } from "./user_machine.ts";
 
@@ -23,4 +24,17 @@ export function install() {
 
 export function packageTest(name: string, body: () => Promise<void>) {
   Deno.test({ name, sanitizeOps: false, sanitizeResources: false, fn: () => install().then(body) });
+}
+
+/** Starts `flotilla member` in this folder, and then types each command that it prints. */
+export async function followPrintedCommands(folder: string, flotilla: string): Promise<void> {
+  const newcomer = [
+    ...["env", `CHROMIUM=${TEST_BROWSER}`, Deno.execPath(), "run", "-A"],
+    ...["--config", pathOf("deno.json"), pathOf("tests/join/printed_commands.ts"), `${flotilla} member`],
+  ];
+
+  // The private network has no registry, so a clone's first command downloads its packages outside.
+  await machine.run(`mkdir -p ${folder} && cd ${folder} && ${flotilla} member --version
+    timeout -s KILL 600 ${ISOLATED} ${newcomer.map(shellWord).join(" ")}
+    rm -r default.etcd *.joined.etcd`);
 }

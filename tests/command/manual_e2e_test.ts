@@ -1,9 +1,20 @@
-// Runs the manual's examples as they are printed, with the installed package, and installs it another way.
+// Runs the manual's examples as they are printed, with the installed package, and installs it in other ways.
 
 import assert from "node:assert/strict";
 import { IS_LONG_FORM } from "../support/long_form.ts";
-import { ISOLATED, machine, packageTest } from "./installed_package.ts";
+import { followPrintedCommands, ISOLATED, machine, packageTest } from "./installed_package.ts";
 import { manualExamples } from "./manual_examples.ts";
+
+packageTest("npm pack in a bare clone says what to run first", async () => {
+  const { code, output } = await machine.start("cd clone && npm pack").ended;
+
+  assert.notEqual(code, 0);
+  assert.match(output, /run `npm install` in this folder first/);
+});
+
+packageTest("printed commands lead from `./flotilla member` to a cluster that survives", async () => {
+  await followPrintedCommands("clone", "./flotilla");
+});
 
 packageTest("npm install of the Git URL in another project gives a working command", async () => {
   await machine.run(`mkdir dependent && cd dependent && echo {} > package.json

@@ -1,6 +1,6 @@
 /// <reference lib="dom" />
 // A newcomer's first cluster. After the command in the argument, it runs only commands that a terminal has shown.
-// install_e2e_test.ts runs it in a private network, because a bare member takes etcd's default ports.
+// The tests of the package run it in a private network, because a bare member takes etcd's default ports.
 
 import assert from "node:assert/strict";
 import { chromium } from "playwright-core";

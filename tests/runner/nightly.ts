@@ -18,6 +18,7 @@ export const NIGHTLY: readonly string[] = [
   "tests/command/file_errors_e2e_test.ts",
   "tests/command/first_run_e2e_test.ts",
   "tests/command/laptop_e2e_test.ts",
+  "tests/command/manual_e2e_test.ts",
   "tests/core/cluster/account/random_runs_slow_test.ts",
   "tests/core/cluster/frame/claims_slow_test.ts",
   "tests/core/cluster/timeline/failing_run_slow_test.ts",
