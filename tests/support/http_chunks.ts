@@ -36,7 +36,11 @@ export async function* chunksOf(endpoint: string, path: string, body: unknown): 
 
   try {
     assert.match(await takeUntil("\r\n\r\n"), /transfer-encoding: chunked/i);
-    for (let size; (size = parseInt(await takeUntil("\r\n"), 16)) > 0;) yield await takeUntil("\r\n", size);
+    while (true) {
+      const size = parseInt(await takeUntil("\r\n"), 16);
+      if (size === 0) return;
+      yield await takeUntil("\r\n", size);
+    }
   } finally {
     socket.destroy();
   }

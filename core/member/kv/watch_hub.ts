@@ -279,11 +279,12 @@ export class WatchHub {
 
   /** Call this after each step. It frees the compacted history that was read, or was kept for too long. */
   releaseHistory(store: KvStore): void {
-    for (let revision; (revision = this.#kept.oldestRevision) !== null; this.#kept.dropOldest()) {
-      for (const watcher of this.#sparedUpTo(revision)) {
+    while (this.#kept.oldestRevision !== null) {
+      for (const watcher of this.#sparedUpTo(this.#kept.oldestRevision)) {
         if (!this.#kept.isOldestOverdue(store)) return;
         stopSparing(watcher, store);
       }
+      this.#kept.dropOldest();
     }
   }
 

@@ -106,7 +106,8 @@ export abstract class Http2Stream {
 
   /** Sends what the windows allow, but no further frame after `turnBytes`. */
   pump(turnBytes = Infinity): void {
-    for (let next, leftBytes = turnBytes; (next = this.#pending?.peek());) {
+    let leftBytes = turnBytes;
+    for (let next = this.#pending?.peek(); next !== undefined; next = this.#pending?.peek()) {
       const rest = leftBytes > 0 ? this.#sendPart(next.bytes) : next.bytes;
       if (rest === next.bytes) {
         if (this.#sendWindow > 0) this.#connection.awaitTurn(this);

@@ -23,9 +23,10 @@ export class WholeLines {
   add(bytes: Uint8Array): Buffer[] {
     const lines: Buffer[] = [];
     let from = 0;
-    for (let end; (end = bytes.indexOf(LINE_END, from) + 1) > 0; from = end) {
-      this.#hold(bytes.subarray(from, end));
+    for (let end = bytes.indexOf(LINE_END); end !== -1; end = bytes.indexOf(LINE_END, from)) {
+      this.#hold(bytes.subarray(from, end + 1));
       lines.push(this.takeRest());
+      from = end + 1;
     }
     if (from < bytes.length) this.#hold(bytes.subarray(from));
     return lines;
