@@ -3,6 +3,7 @@
 // Deno's version, and installs the npm packages: only the page's with `page`, and otherwise the test tools too.
 
 import "./require_deno.js";
+import "./task_suspend.js";
 import { requirePackages } from "./packages.js";
 
 requirePackages(Deno.args[0] === "page" ? "page" : "tests");

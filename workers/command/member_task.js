@@ -24,6 +24,7 @@ if (Deno.args[0] === "env") {
   let words = ["data:text/javascript,Deno.exit(1)"];
   addEventListener("unload", () => console.log(words.join(" ")));
   await import("./require_deno.js");
+  await import("./task_suspend.js");
   requirePackages("page");
   const args = denoArguments("member", Deno.execPath()).map((word) => word.replace(pathOf(""), ""));
   words = [...["preload", "refuse_suspend"].map((name) => `--preload=./workers/command/${name}.js`), ...args];

@@ -1,6 +1,6 @@
 // @ts-check
-// Runs before the member of `deno task member`, and refuses Ctrl-Z. To suspend the job, it would have to stop the
-// task runner too (task_suspend.js), and a member has no permission to signal another process.
+// Refuses Ctrl-Z in a task that may not signal other processes, such as `deno task member`. To suspend the job, it
+// would have to stop the task runner too (task_suspend.js).
 
 /** The task runner forwards its own copy of the signal. */
 const ECHO_MS_MAX = 300;
@@ -11,7 +11,7 @@ if (Deno.build.os !== "windows") {
     if (performance.now() - toldAtMs < ECHO_MS_MAX) return;
     toldAtMs = performance.now();
     console.error(
-      "\nCtrl-Z cannot suspend deno task member, so the member goes on. Ctrl-C stops it. To freeze it, run " +
+      "\nCtrl-Z cannot suspend this task, so it goes on. Ctrl-C stops it. To freeze it, run " +
         `this in another terminal, and later the same with -CONT:\n  kill -STOP ${Deno.pid}`,
     );
   });

@@ -2,48 +2,11 @@
 // Makes Ctrl-Z suspend a whole `deno task`. Deno's task runner catches SIGTSTP, so the shell would go on waiting
 // for it while its children are stopped, and the terminal would be locked. A task's own process imports this.
 
-import { spawnSync } from "node:child_process";
-import { basename } from "node:path";
-
-/** The task runner forwards its own copy of the signal, which may arrive only after `fg`. */
-const ECHO_MS_MAX = 300;
-
-/** @typedef {{ pid: number, ppid: number, group: number, terminal: string, program: string }} Process */
-
-/** @returns {Map<number, Process>} empty without `ps` */
-function listProcesses() {
-  const columns = ["pid=", "ppid=", "pgid=", "tty=", "comm="].flatMap((column) => ["-o", column]);
-  const { stdout } = spawnSync("ps", ["-A", ...columns], { encoding: "utf8" });
-  const rows = (stdout ?? "").matchAll(/^ *(\d+) +(\d+) +(\d+) +(\S+) +(.*)$/gm);
-  return new Map([...rows].map(([, pid, ppid, group, terminal = "", path = ""]) => [
-    Number(pid),
-    { pid: Number(pid), ppid: Number(ppid), group: Number(group), terminal, program: basename(path) },
-  ]));
-}
-
-function suspend() {
-  const processes = listProcesses();
-  const self = processes.get(Deno.pid);
-  if (self === undefined) {
-    console.error(
-      `\nCtrl-Z needs the program ps under deno task. To go on, run this in another terminal: kill -CONT -- -${Deno.ppid}`,
-    );
-    return;
-  }
-  const ancestors = [];
-  let outer = processes.get(self.ppid);
-  for (; outer?.group === self.group; outer = processes.get(outer.ppid)) ancestors.push(outer);
-  // No shell could resume this job, so the system has not stopped any of it.
-  if (outer?.terminal !== self.terminal) return;
-  for (const { pid, program } of ancestors) if (program === "deno") Deno.kill(pid, "SIGSTOP");
-  Deno.kill(Deno.pid, "SIGSTOP");
-}
+import { Worker } from "node:worker_threads";
 
 if (Deno.build.os !== "windows") {
-  let resumedAtMs = -Infinity;
-  Deno.addSignalListener("SIGTSTP", () => {
-    if (performance.now() - resumedAtMs < ECHO_MS_MAX) return;
-    suspend();
-    resumedAtMs = performance.now();
-  });
+  // Ignores the signal until the worker has started.
+  Deno.addSignalListener("SIGTSTP", () => {});
+  // The main thread cannot listen while it waits for an install or a build.
+  new Worker(new URL("./suspend_job.js", import.meta.url)).unref();
 }
