@@ -13,12 +13,12 @@ export function refusal(message: string, remedy: string): Refusal {
   return { kind: "refused", message, remedy };
 }
 
-/** Deno's advice names a flag that only Deno has. */
+/** Deno's own message recommends a flag that only Deno accepts. */
 const GUARDED_PATH = /^Requires all access to "(.*)", run again with the --allow-all flag$/s;
 const GUARDED_CAUSE =
   "Deno guards /dev, /proc and /sys, and Flotilla runs without the permission to use them";
 
-/** The path, if the error is that Deno guards it. */
+/** The path, if the error is Deno denying access to a protected one. */
 export function guardedPathOf(error: unknown): string | undefined {
   return error instanceof Error ? GUARDED_PATH.exec(error.message)?.[1] : undefined;
 }

@@ -1,6 +1,6 @@
 // The simulator for a script that reads from top to bottom, such as docs/examples/partition.ts. It has etcd's
-// timers and rules, checks Raft's invariants, and lets virtual time pass until each request is answered. It does
-// what a script means, or throws with the cause.
+// timers and rules, checks Raft's invariants, and advances virtual time until each request is answered. A call
+// that cannot be carried out throws an error with the cause.
 
 import { ETCD_ERRORS } from "../base/etcd_error.ts";
 import type { MemberId } from "../base/ids.ts";
@@ -30,7 +30,7 @@ const SETTINGS: readonly string[] = [
 ] satisfies (keyof ClusterPlan)[];
 /** Longer than a member's own request timeout. */
 const CALL_MS_MAX = 60_000;
-/** A change of the members is refused for a while after an election, and while a learner catches up. */
+/** Membership changes are rejected for a while after an election, and while a learner catches up. */
 const [PATIENCE_MS, RETRY_MS] = [15_000, 500];
 const PASSING_REFUSALS = [ETCD_ERRORS.unhealthy.message, ETCD_ERRORS.learnerNotReady.message];
 
@@ -123,8 +123,8 @@ export class Experiment extends Simulator {
   }
 
   /**
-   * Only a change of the members takes time.
-   * @returns why the action was needless, such as the crash of a stopped member; otherwise null.
+   * Only a membership change takes time.
+   * @returns why the action had no effect, as when crashing a stopped member; otherwise null.
    * @throws if it cannot be done.
    */
   override act(given: Loose<ScriptAction>): Reason | null {
@@ -186,7 +186,7 @@ export class Experiment extends Simulator {
     return this.call(member, rangeRequest({ key: bytesOf(key), serializable }));
   }
 
-  /** Watches a key from now on. The watch stays with its member, so it gets only what that member applies. */
+  /** Watches a key from now on. The watch is tied to one member, and receives only what that member applies. */
   watch(member: string, key: Text, { prefix = false } = {}): KeyWatch {
     const watch = new KeyWatch(this.idOf(member));
     const { state } = this.member(member);

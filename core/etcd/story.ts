@@ -7,7 +7,7 @@ import { majorityOf } from "../member/raft/quorum.ts";
 import { catchingUpText, type Lag } from "./catch_up.ts";
 import type { HandOver } from "./hand_over.ts";
 
-/** A member knows only its own links, and the survivors of a failure need theirs. */
+/** A member can check only its own links, but the survivors of a failure must also reach each other. */
 const IF_LINKED = "if the rest can reach each other";
 
 /** The cluster as one member sees it. */

@@ -6,7 +6,7 @@
 //   2   The member is unchanged, but its hosts act as etcd 3.5.30 does outside Raft: on starts with an empty disk,
 //       membership checks, a leader with a slow disk, reads before the first leader, and a missed removal.
 //   3   The member is the same on all hosts, and has the fixes below.
-//   4   Watches pack their responses as clients need them, and outlast a compaction. Reads follow a new leader.
+//   4   Watch responses are packed by stricter rules, and watches survive a compaction. Reads retry at a new leader.
 //
 // CONTRIBUTING.md shows how to add one.
 
@@ -51,15 +51,15 @@ const FIXES = {
   /** A watch gets no progress report until the store has reached its start revision. */
   withholdsEarlyProgress: 3,
   /**
-   * The limit of a watch's response counts all its bytes, and only a single revision may exceed it. Its header
-   * names the revision up to which the watch is complete, and not the store's.
+   * The size limit of a watch response counts all its bytes, and only a single revision may exceed it. Its header
+   * carries the revision up to which the watch is complete, rather than the store's revision.
    */
   packsWatchResponses: 4,
   /** A watch skips the history of other keys through the key index. */
   seeksWatchedKeys: 4,
-  /** A compaction leaves its history to the watches that were up to date, and does not wait for them. */
+  /** A compaction keeps its history for the watches that were up to date, and does not wait for them. */
   keepsWatchedHistory: 4,
-  /** A round of reads starts again as soon as the term changes, and not only after an election timeout. */
+  /** A read round restarts as soon as the term changes, rather than after an election timeout. */
   restartsReadsInNewTerm: 4,
 } as const;
 

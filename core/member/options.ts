@@ -99,7 +99,7 @@ export interface HostOptions {
 export interface MemberOptions extends HostOptions {
   /** `BEHAVIOUR`, except in the replay of an old run. */
   readonly behaviour: MemberBehaviour;
-  /** Gives an older behaviour the fix of this name. It has no effect from behaviour 4 on. */
+  /** Enables the fix of this name under an older behaviour. It has no effect from behaviour 4 on. */
   readonly seeksWatchedKeys?: boolean;
   readonly id: MemberId;
   readonly clusterId: ClusterId;

@@ -25,7 +25,7 @@ export class MockMembers {
   readonly requests: string[] = [];
   /** More fields for the trace of each member, such as its log. */
   readonly traced = new Map<number, object>();
-  /** Answers puts in place of an immediate success. */
+  /** Handles puts instead of the default immediate success. */
   onPut: (() => Promise<Response>) | null = null;
   #pollCount = 0;
   readonly #page: DomPage;

@@ -2,7 +2,7 @@
 // Makes a page's time advance by 1/60 s in each animation frame, however long that frame really takes. A busy
 // machine then drops no work, so the cost of a second can be compared between runs. Only for pages without workers.
 
-/** Runs inside the page, and therefore uses nothing from outside of itself. */
+/** Runs inside the page, so it cannot refer to anything outside this function. */
 export function stepTime(): void {
   const FRAME_MS = 1000 / 60;
   const requestFrame = requestAnimationFrame.bind(globalThis);

@@ -9,7 +9,7 @@ import { PLAY } from "#workers/command/play.js";
 import { helpOf } from "#workers/command/flags.js";
 
 export const REFERENCE_FILE = pathOf("docs/reference.md");
-/** The sections that no table can supply, in Markdown. */
+/** The sections that are not generated from a table, in Markdown. */
 const MEMBER_RULES_FILE = pathOf("tests/command/reference_members.txt");
 
 export async function referenceText(): Promise<string> {

@@ -1,4 +1,4 @@
-// `cluster run` with members that take no faults.
+// `cluster run` with members that do not accept injected faults.
 
 import assert from "node:assert/strict";
 import { eventually } from "#workers/tools/local_members/member_process.ts";

@@ -1,6 +1,6 @@
 /// <reference lib="dom" />
-// A seeded walk with a model of the rule for the visitor's work: each chapter that they made stays within two
-// presses, until they undo it, or are told that it will go. Each chapter writes a key of its own.
+// A seeded walk against a model of the rule for the visitor's work: each of their chapters stays within two
+// presses, until they undo it or are warned of its loss. Each chapter writes a different key.
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
@@ -19,9 +19,9 @@ class Visitor {
   readonly #page: Page;
   readonly #url: string;
   readonly #prng: Prng;
-  /** The chapters that the page owes the visitor, and whether each was made on a link. */
+  /** The chapters that must stay reachable, and whether each was made on a link. */
   readonly #owed = new Map<string, { isOnLink: boolean }>();
-  /** Those of which the page has said that a reload, or a seventh run, would cost them. */
+  /** Those that a warning says would be lost to a reload or a seventh run. */
   readonly #warned = { reload: new Set<string>(), crowding: new Set<string>() };
   readonly #keysOfRun = new Map<number, readonly string[]>();
   #count = 0;
@@ -111,7 +111,7 @@ class Visitor {
       await this.#settle();
     }
 
-    // A link's page leaves the visitor's own runs to the next visit of Watch.
+    // A link's page does not offer the visitor's own runs; the next visit to Watch does.
     const due = [...this.#owed].filter(([, { isOnLink }]) => isOnLink || !this.#isOnLink).map(([key]) => key);
     const missing = due.filter((key) => !found.has(key));
     assert.deepEqual(missing.filter((key) => !this.#warned.crowding.has(key)), [], trail);

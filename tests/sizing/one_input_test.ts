@@ -17,7 +17,7 @@ import { assertShown } from "../support/shown.ts";
 import { open, press } from "./page_steps.ts";
 
 const STILL = { opens: "blank", reducedMotion: "reduce" } as const;
-/** Addresses that open the table, by the round trips that they put on the screen. */
+/** URLs that open the table, by the round-trip times that they show. */
 const STARTS = { zones: "#/sizing", regions: "#/lab/figures?links=regions" };
 const placementField = (page) => page.getByLabel(/Members per (site|zone)/);
 

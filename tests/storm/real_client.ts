@@ -1,5 +1,5 @@
-// A cache that npm's `etcd3` builds from its watch alone, as applications do. That client refuses messages above
-// 4 MiB, and after a break it resumes behind the last header that it got.
+// A cache that npm's `etcd3` builds from its watch alone, as applications do. That client rejects messages above
+// 4 MiB, and on reconnecting it resumes after the last header that it received.
 
 import assert from "node:assert/strict";
 import { Etcd3, type IKeyValue, type Watcher } from "etcd3";
@@ -28,7 +28,7 @@ export class WatchedCache {
   revision: number;
   readonly problems: string[] = [];
 
-  /** @param revision the store's, at which there are no keys with the prefix. */
+  /** @param revision a store revision at which no key has the prefix. */
   constructor(client: Etcd3, prefix: string, revision: number) {
     this.revision = revision;
     this.watcher = client.watch().prefix(prefix).withPreviousKV().startRevision(String(revision + 1))

@@ -21,7 +21,7 @@ Deno.test("a real client's cache, built from its watch alone, ends equal to the 
   const caches = clients.map((client) => new WatchedCache(client, PREFIX, 1));
   const prng = new Prng(1);
 
-  /** A request that is repeated after an election only adds a revision. */
+  /** A request that is retried after an election only adds a revision. */
   const writeAt = async (at: number, count: number) => {
     const client = clients[at];
     for (let done = 0; done < count; done += 10) {
@@ -32,7 +32,7 @@ Deno.test("a real client's cache, built from its watch alone, ends equal to the 
       }));
     }
   };
-  /** The client skips events if its stream breaks between "created" and the first of them, so no fault comes then. */
+  /** The client skips events if its stream breaks between "created" and the first event, so faults avoid that gap. */
   const catchUp = async () => {
     await writeAt(0, 10);
     const { header, kvs } = await eventually("a read", () => clients[0].getAll().prefix(PREFIX).exec());

@@ -75,7 +75,7 @@ export interface Watch {
   readonly span: Span;
   readonly start: number;
   readonly replies: WatchReply[];
-  /** Its member is a real etcd, whose headers may run ahead of their events. */
+  /** Its member is a real etcd, where headers may run ahead of the events. */
   isAtEtcd?: boolean;
 }
 

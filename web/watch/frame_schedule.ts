@@ -1,12 +1,12 @@
-// Decides which parts of the page draw a new frame, and when. Messages and timers move without new frames, and
-// the rest is read, so a busy page can let its parts take turns: no two of them draw in one animation frame.
+// Schedules when each part of the page draws a new frame. Messages and timers animate without new frames, and the
+// rest is text, so on a busy page the parts take turns: no two of them draw in one animation frame.
 
 export type FramePace =
   /** All parts draw each frame, in step. */
   | "together"
   /** The first part draws each frame, unless it is another's turn. */
   | "stageFirst"
-  /** Each part draws when it has rested. */
+  /** Each part draws once its interval has elapsed. */
   | "turns";
 
 /** Real milliseconds between two turns of the first part, and of each other one. */
@@ -23,7 +23,7 @@ export class FrameSchedule {
   #pace: FramePace = "together";
   #isRequested = false;
 
-  /** @param updates that of the stage first. The others draw the frame that the stage has. */
+  /** @param updates one for each part, the stage first. The others draw the stage's current frame. */
   constructor(updates: readonly (() => void)[]) {
     this.#parts = updates.map((update) => ({ update, isBehind: false, updatedMs: -Infinity }));
   }

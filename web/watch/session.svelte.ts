@@ -109,7 +109,7 @@ export class Session {
   logFrame: ClusterFrame;
   /** The same for "What happened", the timeline and the buttons. */
   accountFrame: ClusterFrame;
-  /** More messages are in flight than a reader can follow. */
+  /** More messages are in flight than a viewer can follow. */
   isCrowded = $state(false);
   /**
    * Parts of the frame that change seldom. They are states, not derived: Svelte checks all that depends on a

@@ -125,7 +125,7 @@ export interface ClusterMemory {
   recordedUntil?(ms: number): Promise<LivePast | null>;
   /** That recording, for a run that was opened with one. */
   readonly recording?: RecordedPart["live"];
-  /** A live cluster's run up to a moment, as for `branchAt`, in the text of a file. A worker writes it. */
+  /** A live cluster's run up to a moment, as for `branchAt`, serialized as a file. A worker writes it. */
   textUntil?(ms: number, isExact: boolean): Promise<RunText>;
   /** The same for a branch of a live cluster, given its simulated part. */
   textOfBranch?(file: RunFile): Promise<RunText>;

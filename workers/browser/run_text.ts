@@ -1,4 +1,4 @@
-// Writes a run that began with live members as the text of a file. This replays the whole recording, so for a live
+// Serializes a run that began with live members as a file. This replays the whole recording, so for a live
 // cluster and its branches the historian's worker does it.
 
 import { isLoad } from "#core/cluster/actions/operator_event.ts";
@@ -16,7 +16,7 @@ const TEXT_LENGTH_MAX = 4_000_000;
 /** "incomplete": the recording has a gap. */
 export type RunText = { readonly text: string } | "tooLong" | "incomplete";
 
-/** Is shown parts of a recording while it is written. When it returns false, the recording is left out. */
+/** Called with parts of a recording while it is written. If it returns false, the recording is omitted. */
 export type Fits = (part: { readonly delays: readonly unknown[] }) => Promise<boolean>;
 
 export interface LiveSource {
@@ -64,7 +64,7 @@ export async function recordingBefore(
 export async function keptText(file: RunFile, source: LiveSource | null): Promise<RunText> {
   let isTooLong = false;
   const fits: Fits = async ({ delays }) => {
-    // Lets other work in between two slices, such as a seek.
+    // Yields between two slices, so that other work, such as a seek, can run.
     await new Promise((resolve) => setTimeout(resolve, 0));
     isTooLong = delays.length > MESSAGE_COUNT_MAX;
     return !isTooLong;

@@ -15,7 +15,7 @@ const CAUSES = {
   ELOOP: ["its symbolic links form a loop", "符号链接形成了循环"],
 };
 
-/** Only --allow-all opens these folders, and no command asks for that. */
+/** Only --allow-all gives access to these folders, and no command uses that flag. */
 const GUARDED = [
   "Deno guards /dev, /proc and /sys, and Flotilla runs without the permission to use them",
   "Deno 限制对 /dev、/proc 和 /sys 的访问，而 Flotilla 运行时没有这项权限",

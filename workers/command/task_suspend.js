@@ -1,5 +1,5 @@
 // @ts-check
-// Makes Ctrl-Z suspend a whole `deno task`. Deno's task runner catches SIGTSTP, so the shell would go on waiting
+// Makes Ctrl-Z suspend a whole `deno task`. Deno's task runner catches SIGTSTP, so the shell would keep waiting
 // for it while its children are stopped, and the terminal would be locked. A task's own process imports this.
 
 import { Worker } from "node:worker_threads";

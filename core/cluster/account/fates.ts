@@ -15,7 +15,7 @@ export function isWrite({ kind }: RequestSummary): boolean {
 
 /**
  * @param isEntryTracked whether the event list tracks the request's log entry, as it does for a write and for a
- * change of the members. The entry can then show what became of a request whose client got an error.
+ * membership change. The entry can then show the outcome of a request that returned an error.
  */
 export function fateOf(outcome: Outcome, isEntryTracked: boolean): Fate {
   switch (outcome.kind) {

@@ -22,7 +22,7 @@ export interface Section {
   readonly counts?: LoadCounts & { readonly atMs: number };
   /** Under a request's heading: each change of its fate, in order. */
   readonly fates?: readonly { readonly atMs: number; readonly fate: Fate }[];
-  /** Under a request's heading: when a live member got it, if that was later, and before the next action. */
+  /** Under a request's heading: when a live member received it, if that was later but before the next action. */
   readonly receivedAtMs?: number;
   /** Under a write's heading: its entry, once a leader has appended it. */
   readonly appended?: Pick<Commit, "leader" | "entry"> & { readonly atMs: number };
@@ -235,7 +235,7 @@ export type Fate =
   | { readonly kind: "refused" }
   /** The client got no response, and nothing more is known. */
   | { readonly kind: "unanswered" }
-  /** A handover or a change of the members that its client saw succeed. */
+  /** A handover or a membership change that returned success. */
   | { readonly kind: "done" }
   | Pick<Extract<Outcome, { kind: "read" }>, "kind" | "key" | "found"> & { readonly isStale: boolean };
 
@@ -265,9 +265,9 @@ export type Progress =
 
 export type HandoverHoldUp =
   | { readonly kind: "unreachable"; readonly obstacle: Obstacle }
-  /** As of the request. */
+  /** At the time of the request. */
   | { readonly kind: "behind"; readonly match: LogIndex; readonly last: LogIndex }
-  /** Whether the leader's order to campaign has reached the target. */
+  /** Whether the leader's TimeoutNow has reached the target. */
   | { readonly kind: "untold" | "told" };
 
 export interface Commit {

@@ -25,7 +25,7 @@ interface Request extends Omit<RequestFacts, "leader"> {
   readonly member: MemberId;
   readonly requestId: number;
   readonly line: LineRef;
-  /** Null unless it is a write, or a change of the members that a leader has appended. */
+  /** Null unless it is a write, or a membership change that a leader has appended. */
   copies: EntryCopies | null;
   /** The leader that its member relies on, and what has kept messages from getting there. */
   leader: MemberId | null;
@@ -37,9 +37,9 @@ interface Request extends Omit<RequestFacts, "leader"> {
   /** Whether its entry is known to have been on a majority of the disks. */
   hadMajority?: boolean;
   isLost?: boolean;
-  /** Whether the target of a handover has got the order to campaign. */
+  /** Whether the target of a handover has received TimeoutNow. */
   isTargetTold?: boolean;
-  /** What has kept messages from that target. It stays after a repair, when the leader has given up. */
+  /** What blocked messages to that target. It is kept after a repair, once the transfer has been aborted. */
   targetObstacle?: Obstacle | null;
 }
 
@@ -53,7 +53,7 @@ export class Requests {
   readonly committed: CommittedWrites;
   readonly #ledger: Ledger;
   readonly #cluster: KnownCluster;
-  /** Requests without an answer, and those whose entry may still be committed. */
+  /** Requests with no response yet, and those with an entry that may still be committed. */
   readonly #open = new Set<Request>();
   readonly #unreceived = new Set<LineRef>();
   /** A simulated request still reaches a member that crashes and restarts within the instant. */
@@ -178,8 +178,8 @@ export class Requests {
   }
 
   /**
-   * Gives a change that a leader has appended to the newest request for it. An entry's ID begins with the end of
-   * its proposer's, which is the member that was asked, or for a promotion the leader.
+   * Matches an appended membership change to the newest request for it. An entry's ID starts with the end of its
+   * proposer's ID. The proposer is the member that received the request, or the leader for a promotion.
    */
   readonly #findChange = ({ entryId, change }: LoggedRequest): void => {
     if (change === undefined) return;

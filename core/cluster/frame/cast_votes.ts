@@ -1,4 +1,4 @@
-// Each member's vote in a term that has no leader, and why a member has refused a candidate.
+// Each member's vote in a term that has no leader, and why a member rejected a candidate.
 
 import type { MemberId, Term } from "../../base/ids.ts";
 import type { VoteReason } from "../../member/raft/reasons.ts";
@@ -29,7 +29,7 @@ export function castVoteOf(frame: ClusterFrame, { id, view, state }: HostedMembe
   return isOpen || isStillAsking ? { kind: "refused", candidate: last.for, reason: last.reason } : null;
 }
 
-/** The reason of a reply that refuses a vote; null if the frame's events do not have it. */
+/** The reason for a rejected vote; null if it is not in the frame's events. */
 export function refusalIn(frame: ClusterFrame, { kind, from, to }: Flight): VoteReason | null {
   const isPreVote = kind === "preVoteReply";
   const vote = lastVote(
@@ -43,7 +43,7 @@ function isCampaigning({ state, view }: HostedMember): boolean {
   return state === "running" && (view?.role === "candidate" || view?.role === "preCandidate");
 }
 
-/** Only a leader makes entries of its term, so they also tell of one that has stepped down. */
+/** Only a leader creates entries in its term, so they also reveal a leader that has stepped down. */
 function hasHadLeader({ members }: ClusterFrame, term: Term): boolean {
   return members.some(({ view }) =>
     view !== null &&

@@ -68,9 +68,9 @@ export interface HostedMember {
   readonly viewAtMs: number;
   /** Undefined for a healthy disk. */
   readonly disk?: DiskFault;
-  /** Its disk has room for the log, but not for a snapshot. */
+  /** Its disk has space for the log, but not for a snapshot. */
   readonly hasTightDisk?: true;
-  /** Bytes on its disk were corrupted. The member finds that out only when it reads them, at its next start. */
+  /** Bytes on its disk were corrupted. This is detected only when they are read, at the next start. */
   readonly hasDamagedDisk?: true;
   /** Virtual milliseconds between its ticks; undefined for a clock at the usual speed. */
   readonly tickEveryMs?: number;

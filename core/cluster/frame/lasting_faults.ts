@@ -1,4 +1,4 @@
-// The faults that last, read from one frame. The stage gives each of them a sign.
+// The persistent faults in one frame. The stage shows a sign for each.
 
 import type { MemberId } from "../../base/ids.ts";
 import type { OperatorAction } from "../actions/actions.ts";
@@ -9,20 +9,20 @@ import { timingOf } from "./reading.ts";
 export type LastingFault =
   | { readonly kind: "slowDisk"; readonly delayMs: number }
   | { readonly kind: "fullDisk" | "tightDisk" | "damagedDisk" | "emptyDisk" }
-  /** `rate` is 2 for a clock that runs twice as fast as it should. */
+  /** `rate` is 2 for a clock that runs at double speed. */
   | { readonly kind: "clock"; readonly rate: number }
   /** All its links are cut: in both directions, or in one. */
   | { readonly kind: "isolated" | "receivesNothing" | "sendsNothing" }
-  /** Some of its links are cut: in both directions, or away from it. */
+  /** Some of its links are cut: in both directions, or outbound only. */
   | { readonly kind: "cutFrom" | "cannotReach"; readonly peers: readonly MemberId[] }
-  /** What happens to all messages that it sends. */
+  /** Applies to all its outgoing messages. */
   | { readonly kind: "network"; readonly quality: LinkQuality }
   /** The same on some of its links. */
   | { readonly kind: "links"; readonly quality: LinkQuality; readonly peers: readonly MemberId[] };
 
 type FaultReader = (member: HostedMember, frame: ClusterFrame) => readonly LastingFault[];
 
-/** For each action: the reader of the fault that it leaves, or why it needs no sign of its own. */
+/** For each action: a function that detects the resulting fault, or the reason why it has no sign. */
 const SIGNS: Readonly<
   Record<
     OperatorAction["kind"],
@@ -74,7 +74,7 @@ function cutsOf({ id }: HostedMember, frame: ClusterFrame): readonly LastingFaul
   const whole = wholeCutOf(id, frame);
   const faults: LastingFault[] = whole === null ? [] : [{ kind: whole }];
   if (whole === "isolated") return faults;
-  // A link needs no sign here if the sign of one of its ends says it all.
+  // Skip a link that is already covered by the sign on one of its ends.
   const peers = peersOf(id, frame).map((peer) => ({
     peer,
     state: linkState(frame.cuts, id, peer),

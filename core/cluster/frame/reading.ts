@@ -90,7 +90,7 @@ export interface Connectivity extends Pick<Quorum, "voterCount" | "needed"> {
    * can be large and have no quorum.
    */
   readonly groups: readonly Group[];
-  /** The same for links that work in at least one direction. Nothing passes between two sides: a wall is there. */
+  /** The same for links that work in at least one direction. Nothing passes between two sides, so a wall is drawn. */
   readonly sides: readonly Group[];
   /** The voters that have the quorum; null when it is lost. */
   readonly quorumGroup: Group | null;

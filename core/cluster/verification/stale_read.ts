@@ -1,4 +1,4 @@
-// Finds out from a history of requests whether a serializable read was stale.
+// Determines from a request history whether a serializable read was stale.
 
 import { fromUtf8 } from "../../base/bytes.ts";
 import type { ClientOperation } from "./history.ts";

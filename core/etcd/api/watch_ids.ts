@@ -1,16 +1,16 @@
-// The watch IDs of one stream. A client may choose any 64-bit integer, and some take it from a clock in
-// nanoseconds. The member counts in numbers, so a large ID gets an alias for as long as its watch lasts.
+// The watch IDs of one stream. A client may choose any 64-bit integer, and some use a timestamp in nanoseconds.
+// The member uses JavaScript numbers, so a large ID gets an alias for the lifetime of its watch.
 
 import type { WatchResult } from "../../member/io.ts";
 import type { WatchId } from "../../member/kv/watch_hub.ts";
 
-/** IDs up to this magnitude stand for themselves. The numbers above it are aliases. */
+/** IDs up to this magnitude are used unchanged. The numbers above it are aliases. */
 const PLAIN_ID_MAX = 2 ** 52;
 
 export class WatchIds {
   readonly #aliases = new Map<bigint, WatchId>();
   readonly #ids = new Map<WatchId, bigint>();
-  /** Aliases without a watch. A create request that the member has yet to answer may need one of them. */
+  /** Aliases without a watch. A pending create request may need one of them. */
   readonly #unused = new Set<WatchId>();
   #unansweredCount = 0;
   #lastAlias = PLAIN_ID_MAX;
@@ -21,13 +21,13 @@ export class WatchIds {
     return this.find(id) ?? this.#addAlias(id);
   }
 
-  /** Null for a large ID that names no watch. */
+  /** Null for a large ID that matches no watch. */
   find(id: bigint): WatchId | null {
     if (-PLAIN_ID_MAX <= id && id <= PLAIN_ID_MAX) return Number(id);
     return this.#aliases.get(id) ?? null;
   }
 
-  /** The ID that the client knows. Call this once for each response, in order. */
+  /** The client's ID for the watch. Call this once for each response, in order. */
   ofResponse({ watchId, created, cancelled }: WatchResult): bigint {
     const id = this.#ids.get(watchId);
     if (created) this.#unansweredCount -= 1;

@@ -41,7 +41,7 @@ export const WATCH: CallMethod<MemberCall> = call(
   },
 );
 
-/** Null for a message of a newer client, or about an unknown watch. etcd does not answer those. */
+/** Null for a message from a newer client, or about an unknown watch. etcd does not respond to those. */
 function messageOf({ requestUnion }: WatchRequest, ids: WatchIds): WatchMessage | null {
   switch (requestUnion.case) {
     case "createRequest": {

@@ -58,8 +58,8 @@ export class ReadQueue {
   }
 
   /**
-   * The number of the round to start now; null while one is running or no read waits. A round of an earlier term
-   * starts again, because no leader will confirm it.
+   * The number of the round to start now; null while one is running or no read is waiting. A round from an earlier
+   * term is restarted, because no leader will confirm it.
    */
   startRound(term: Term): number | null {
     if (this.#state.asking && this.#state.asking.term !== term) this.postponeRound();

@@ -209,7 +209,7 @@ export class WatchServer {
     );
   }
 
-  /** Sends the events that clients have room for, as many as fit into one step. Call it at the end of a step. */
+  /** Sends the events that clients can accept, as many as fit into one step. Call it at the end of a step. */
   serve(store: KvStore): void {
     if (this.#hub.isBehind) this.#serveEvents(store);
     else this.#state.lastServed = 0;

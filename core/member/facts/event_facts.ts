@@ -75,7 +75,7 @@ export type RoleCause =
 /** A request's entry in a log. */
 export interface LoggedRequest extends LogPosition {
   readonly entryId: string;
-  /** For a change of the members. It may wait for the leader's approval, so its request has no ID to go by. */
+  /** For a membership change. It may need the leader's approval first, so its request has no entry ID to match. */
   readonly change?: RequestSummary;
 }
 
@@ -85,7 +85,7 @@ export interface RequestFacts {
   readonly entryId: string;
   readonly leader: MemberId | null;
   readonly config: ConfState;
-  /** For a handover to a member that lacks entries: what it has acknowledged, and the end of the leader's log. */
+  /** For a handover to a lagging member: its match index, and the leader's last index. */
   readonly lag?: { readonly match: LogIndex; readonly last: LogIndex };
 }
 

@@ -1,15 +1,15 @@
-// Compacted history that watches are still reading. etcd hands each event to an up-to-date watch as it is
-// written, so a compaction takes nothing from it. Ours read the history later. A compaction therefore leaves
-// them a copy of the store, which shares its pages with the store and is shared by all watches. Nothing is read
-// or encoded for it, so the compaction waits for no client.
+// Compacted history that watches are still reading. etcd pushes each event to an up-to-date watch as it is
+// written, so a compaction cannot affect that watch. Here, watches read the history later, so a compaction keeps
+// a copy-on-write view of the store, shared by all watches. Making the copy reads and encodes nothing, so the
+// compaction never waits for a client.
 
 import type { Revision } from "../../base/ids.ts";
 import { KvStore } from "./kv_store.ts";
 import type { KvStoreState } from "./tables.ts";
 
 /**
- * A compaction spares a watch if no more than this was written since its oldest undelivered event. The watch
- * must then have read the compacted history before as much is written again.
+ * A watch survives a compaction if at most this many bytes were written since its oldest undelivered event. It
+ * must then read the compacted history before the same amount is written again.
  */
 export const LAG_BYTES_MAX = 64 * 1024 * 1024;
 
@@ -43,7 +43,7 @@ export class KeptHistory {
     this.#copies.push({ revision, kv: KvStore.restore(store.capture()) });
   }
 
-  /** The copy that has this revision whole; null if no compaction that left a copy has reached it. */
+  /** The copy that contains all of this revision; null if there is none. */
   storeWith(revision: Revision): KvStore | null {
     return this.#copies.find((copy) => revision <= copy.revision)?.kv ?? null;
   }

@@ -223,7 +223,7 @@ export class KvStore {
     return this.#databaseBytes(this.#store.tables.log.heldBytes);
   }
 
-  /** Grows with each change, by the size of its record. Only differences have a meaning. */
+  /** Grows by the record size of each change. Only differences are meaningful. */
   get writtenBytes(): number {
     return this.#store.tables.log.addedBytes;
   }

@@ -274,7 +274,7 @@ export function isSerializableTxn(txn: TxnRequest): boolean {
 
 /** The exclusive end of the range of all keys that start with `prefix`. (clientv3.GetPrefixRangeEnd) */
 export function prefixEnd(prefix: Uint8Array): Uint8Array {
-  // A script runs without a type check, and text would silently select every later key.
+  // Scripts are not type-checked, and a string would silently select every later key.
   if (typeof prefix === "string") throw new TypeError("prefixEnd needs bytes: use utf8(prefix)");
   for (let i = prefix.length - 1; i >= 0; i--) {
     if (prefix[i]! === 0xff) continue;

@@ -96,7 +96,7 @@ export class RevisionLog {
     return this.#heldBytes;
   }
 
-  /** Bytes of all records that were ever added. A compaction takes nothing off. */
+  /** Total bytes of all records ever added. Compaction does not reduce it. */
   get addedBytes(): number {
     return this.#addedBytes;
   }

@@ -1,7 +1,7 @@
 // The watches on a store (etcd's mvcc/watchable_store.go and watcher.go). The hub stores no events, because
 // the store's history has them all. Each watcher is a cursor into that history and moves on when its client
-// can take more, so a slow client costs a few words of memory. A compaction leaves a copy of the history to
-// the watches that were up to date (kept_history.ts). Any other watch whose cursor it passes ends, and its client
+// can take more, so a slow client costs a few words of memory. A compaction keeps a copy of the history for the
+// watches that were up to date (kept_history.ts). Any other watch that it overtakes is cancelled, and the client
 // gets the compact revision.
 //
 // A watch stream is one client connection with any number of watches. Watch ids are unique within a stream.
@@ -74,7 +74,7 @@ export interface WatchCreated {
 export interface WatchResponse {
   readonly kind: "watch";
   readonly watchId: WatchId;
-  /** The watch has got all its events up to this revision. Clients resume after it. */
+  /** All events up to this revision have been delivered. Clients resume after it. */
   readonly revision: Revision;
   /** Whole revisions, oldest first. Empty in a progress report, and when the watch ends. */
   readonly events: readonly WatchEvent[] | StoredEvents;
@@ -132,7 +132,7 @@ export interface WatchHubState {
     readonly watchers: readonly Readonly<Watcher>[];
     readonly behind: readonly WatchId[];
   }[];
-  /** Left out while there is none. */
+  /** Omitted when empty. */
   readonly kept?: KeptHistoryState;
 }
 
@@ -277,7 +277,7 @@ export class WatchHub {
     if (watchers.some(maySpare)) this.#kept.keep(store, revision);
   }
 
-  /** Call this after each step. It frees the compacted history that was read, or was kept for too long. */
+  /** Call this after each step. It frees compacted history that has been read, or kept for too long. */
   releaseHistory(store: KvStore): void {
     while (this.#kept.oldestRevision !== null) {
       for (const watcher of this.#sparedUpTo(this.#kept.oldestRevision)) {
@@ -297,7 +297,7 @@ export class WatchHub {
     }
   }
 
-  /** The copy that a watcher reads in place of the store, if any. */
+  /** The copy that a watcher reads instead of the store, if any. */
   #keptFor(watcher: Watcher): KvStore | null {
     return maySpare(watcher) ? this.#kept.storeWith(watcher.cursor) : null;
   }
@@ -328,7 +328,7 @@ export class WatchHub {
       : [...streams.filter((id) => id > last), ...streams.filter((id) => id <= last)];
   }
 
-  /** For members that keep no history: the client of a stream has no room for the events that it has to read. */
+  /** For members that keep no history: a stream's client cannot accept its pending events. */
   onFull(streamId: WatchStreamId): void {
     const stream = this.#stream(streamId);
     if (stream.isLate) return;

@@ -14,11 +14,11 @@ import type { KvTables } from "./tables.ts";
 /** Most revisions in one response. (mvcc: watchBatchMaxRevs) */
 export const RESPONSE_REVISIONS_MAX = 1000;
 /**
- * Largest response as protobuf, unless it holds a single revision, which is never split. gRPC clients refuse
+ * Maximum protobuf size of a response, unless it holds a single revision, which is never split. gRPC clients reject
  * more than 4 MiB by default.
  */
 export const RESPONSE_BYTES_MAX = 1_048_576;
-/** Size of a response without its events, at most. */
+/** Upper bound on the size of a response without its events. */
 export const RESPONSE_OVERHEAD_BYTES = 64;
 const EVENTS_BYTES_MAX = RESPONSE_BYTES_MAX - RESPONSE_OVERHEAD_BYTES;
 
@@ -49,7 +49,7 @@ export interface WatchReading extends FoundEvents {
   /** Number of revisions with events, and the last of them. */
   revisionCount: number;
   revision: Revision;
-  /** What was found before that revision, which may still turn out not to fit. Left out if nothing was. */
+  /** What was found before that revision, in case the revision does not fit. Omitted if nothing was found. */
   earlier?: { readonly eventCount: number; readonly wireBytes: number };
 }
 
@@ -134,7 +134,7 @@ function beginRevision(reading: WatchReading, revision: Revision, step: WatchSte
   reading.revision = revision;
 }
 
-/** Leaves the last revision for the next response. */
+/** Defers the last revision to the next response. */
 function dropLastRevision(reading: WatchReading, earlier: NonNullable<WatchReading["earlier"]>): void {
   const { changes, previous, parts } = reading;
   changes.splice(earlier.eventCount);

@@ -1,4 +1,4 @@
-// What an entry asks for, as data, where its short label does not say all of it.
+// An entry's request as structured data, for when its short label is incomplete.
 
 import type { MemberId, Revision } from "../../base/ids.ts";
 import { equalBytes } from "../../base/bytes.ts";
@@ -14,7 +14,7 @@ const KEY_BYTES_MAX = 128;
 const VALUE_BYTES_MAX = 48;
 
 export type EntryDetails =
-  /** `valueBytes` is the size of a value that is cut off. A null value: the key keeps its value. */
+  /** `valueBytes` is the full size of a truncated value. A null value means that the key keeps its value. */
   | {
     readonly kind: "put";
     readonly key: string;
@@ -23,17 +23,17 @@ export type EntryDetails =
     readonly hasLease?: true;
   }
   | { readonly kind: "delete"; readonly key: string; readonly scope: "key" | "prefix" | "range" }
-  /** `key` is the first that it may write. */
+  /** `key` is the first key that it may write. */
   | { readonly kind: "txn"; readonly key: string }
   | { readonly kind: "compact"; readonly revision: Revision }
   | { readonly kind: "leaseGrant"; readonly lease: LeaseId; readonly ttl: number }
   | { readonly kind: "leaseRevoke"; readonly lease: LeaseId }
-  /** Replaces either of those two for a lease of `--join`. `learner` is null for the lock. (setup.ts) */
+  /** Replaces a grant or revoke of a `--join` lease. `learner` is null for the lock. (setup.ts) */
   | { readonly kind: "joinLease"; readonly learner: MemberId | null }
   | { readonly kind: "addLearner"; readonly member: MemberId; readonly joinMark: LeaseId }
   | { readonly kind: "add" | "promote" | "remove" | "update"; readonly member: MemberId };
 
-/** Null if the label says it all, as "x=7" does. Views are sent many times a second, so they stay small. */
+/** Null if the label is complete, like "x=7". Views are sent many times a second, so they must stay small. */
 export function requestDetails(request: LogRequest, label: string): EntryDetails | null {
   switch (request.kind) {
     case "put": {

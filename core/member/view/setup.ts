@@ -1,5 +1,5 @@
-// Finds the entries at the start of a log that only set up the cluster. They are told by their contents, and
-// never by a label, so a user's request is not among them.
+// Finds the entries at the start of a log that only set up the cluster. They are identified by content, never
+// by label, so a user's request is never included.
 
 import type { LogIndex, MemberId } from "../../base/ids.ts";
 import { joinLock } from "../membership/join_leases.ts";
@@ -34,7 +34,7 @@ export function lastSetupIndex(log: readonly LogCell[]): LogIndex {
       joining.has(details.member);
     if (details?.kind === "joinLease" || changesJoiner) end = index;
     else if (internal === undefined) break;
-    // An election after the last join is worth seeing.
+    // An election after the last join stays visible.
     else if (index === end + 1 && term === log[end - 1]!.term) end = index;
   }
   return end;

@@ -20,7 +20,7 @@ export interface LogCell {
   readonly safety: EntrySafety;
   /** Only for an entry that a member writes by itself. A client's key can have any label. */
   readonly internal?: InternalEntry;
-  /** Only where the label does not say all. */
+  /** Set only if the label is incomplete. */
   readonly details?: EntryDetails;
 }
 

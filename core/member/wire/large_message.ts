@@ -46,7 +46,7 @@ export interface ItemList {
    * @returns the index after it.
    */
   write(index: number, into: Uint8Array, at: number): number;
-  /** A large item in parts, without a copy of its stored bytes. Returns null if `write` must be used. */
+  /** A large item in parts, without copying its stored bytes. Returns null if `write` must be used. */
   stored?(index: number): readonly Uint8Array[] | null;
   json(index: number): JsonValue;
 }

@@ -1,4 +1,4 @@
-// A follower's round of reads, when its leader is replaced before it has confirmed the round.
+// A follower's read round, when the leader is replaced before confirming it.
 
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";

@@ -1,4 +1,4 @@
-// How a member packs a watch's events into responses, and what a compaction leaves to a watch that is behind.
+// How a member packs a watch's events into responses, and what a compaction keeps for a lagging watch.
 
 import assert from "node:assert/strict";
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
@@ -32,7 +32,7 @@ function compact(watcher: Watcher): void {
   assert.equal(response.kind, "ok");
 }
 
-/** The size of these events in a response, by protobuf's library. */
+/** The size of these events in a response, according to the protobuf library. */
 function wireBytesOf(events: WatchResult["events"]): number {
   const wire = events.map(({ kind, kv, prevKv }) => ({
     type: kind === "put" ? 0 : 1,
@@ -42,7 +42,7 @@ function wireBytesOf(events: WatchResult["events"]): number {
   return toBinary(WatchResponseSchema, create(WatchResponseSchema, { events: wire })).length;
 }
 
-/** Writes large and small values, and keeps the events that they cause, without asking a watch. */
+/** Writes large and small values, and records the expected events without using a watch. */
 class Writer {
   readonly events: { revision: number; key: string; isDeletion: boolean; previous?: number }[] = [];
   readonly #revisions = new Map<string, number>();

@@ -1,4 +1,4 @@
-// One watch stream at a single member, whose client a test controls.
+// One watch stream on a single member, with the test as its client.
 
 import assert from "node:assert/strict";
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";

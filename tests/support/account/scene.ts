@@ -48,7 +48,7 @@ export const member = ({ members }: ClusterFrame, name: string): HostedMember | 
   members.find((one) => one.name === name);
 export const isCommitted = ({ log }: History, label?: string) =>
   [...log.values()].some((entry) => entry.label === label);
-/** The only other requests whose entries are followed are changes of the members. */
+/** Apart from writes, only membership changes have their entries tracked. */
 export const isEntryOf = ({ written }: Deed, label = "") =>
   written === undefined ? /^[+−~]/.test(label) : label === written;
 export const holds = ({ log }: MemberView, index: number, term?: number) =>

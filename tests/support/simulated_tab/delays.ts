@@ -3,21 +3,21 @@
 import type { Prng } from "#core/base/prng.ts";
 
 export interface Delays {
-  /** Of a message on a port or a channel. A step of IndexedDB takes half as long. */
+  /** Latency of a message on a port or a channel. An IndexedDB step takes half as long. */
   messageMs(): number;
   workerStartMs(): number;
   /** From the end of a page or a worker to the release of its locks. */
   lockReleaseMs(): number;
 }
 
-/** For tests with a transcript: an extra message changes the time of no other. */
+/** For tests with a transcript: an extra message does not shift the others. */
 export const CONSTANT_DELAYS: Delays = {
   messageMs: () => 0.5,
   workerStartMs: () => 30,
   lockReleaseMs: () => 30,
 };
 
-/** For searches and walks. A message mostly takes under a millisecond, and now and then as long as on a busy machine. */
+/** For searches and walks. Most messages take under a millisecond, and a few as long as on a busy machine. */
 export function randomDelays(prng: Prng): Delays {
   return {
     messageMs: () => prng.below(prng.chance(30) ? 300 : 10) / 10,

@@ -1,4 +1,4 @@
-// Client libraries take a watch's responses as they are packed: from a member, and through both proxies.
+// Client libraries can read the packed watch responses: from a member, and through both proxies.
 
 import assert from "node:assert/strict";
 import { on, once } from "node:events";
@@ -42,7 +42,7 @@ Deno.test("a watch's responses suit real clients", async (t) => {
     };
     const remove = async (prefix: string) => (await writer.delete().prefix(prefix)).header.revision;
 
-    // With their previous values, the first two fit into gRPC's 4 MiB only one by one, and the third not at all.
+    // With their previous values, the first two fit into gRPC's 4 MiB only separately, and the third not at all.
     for (const [prefix, count] of [["a/1/", 9], ["a/2/", 36], ["b/", 70]] as const) {
       await fill(prefix, count, VALUE);
     }
@@ -59,7 +59,7 @@ Deno.test("a watch's responses suit real clients", async (t) => {
         try {
           const watcher = client.watch().prefix("a/").withPreviousKV().startRevision(revision).watcher();
           const responses = [];
-          // The client would skip what it has refused, and go on.
+          // The client would skip the rejected message, and continue.
           watcher.on("disconnected", (error) => responses.length < 2 && watcher.emit("error", error));
           for await (const [{ events, header }] of on(watcher, "data")) {
             if (responses.push([events.length, header.revision > revision]) === 2) break;

@@ -1,4 +1,4 @@
-// The requests of one connection do not hold each other up. The test is the client, the socket and the member.
+// Requests on one connection do not block each other. The test acts as the client, the socket and the member.
 
 import assert from "node:assert/strict";
 import { EventEmitter } from "node:events";

@@ -1,4 +1,4 @@
-// A follower leaves out only acknowledgements for which its leader cannot be waiting.
+// A follower drops only acknowledgements that its leader cannot be waiting for.
 
 import assert from "node:assert/strict";
 import { message } from "#core/member/raft/message.ts";
@@ -6,7 +6,7 @@ import { encodeMessage } from "#core/member/wire/peer_codec.ts";
 import { RepeatedAcks } from "#workers/deno/peer/repeated_acks.ts";
 import { A, B } from "../../core/member/manual_member.ts";
 
-/** @param script acknowledged indexes, and other events by name. @returns it without what was left out. */
+/** @param script acknowledged indexes, and other events by name. @returns the script without the dropped ones. */
 function sentOf(script: string): string {
   let nowMs = 0, connection = 1;
   const acks = new RepeatedAcks(() => nowMs);

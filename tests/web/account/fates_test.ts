@@ -25,7 +25,7 @@ function watchedRun(plan) {
   const members = () => sim.ids.flatMap((id) => sim.member(id).member ?? []);
   /** When each write was first below a member's commit index. */
   const committedMs = new Map();
-  /** The committed changes of the members, by entry. */
+  /** The committed membership changes, by entry. */
   const committedChanges = new Map();
   const readUpTo = new WeakMap();
   const readLogs = () => {

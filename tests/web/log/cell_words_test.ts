@@ -1,4 +1,4 @@
-// What a cell and a card say of real commands.
+// How cells and cards display real commands.
 
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";

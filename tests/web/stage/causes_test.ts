@@ -1,4 +1,4 @@
-// The stage shows why a cluster is in its state: faults, one-way cuts, votes, refusals and stale reads.
+// The stage shows why a cluster is in its state: faults, one-way cuts, votes, rejections and stale reads.
 
 import assert from "node:assert/strict";
 import { situationOf } from "#core/cluster/frame/situation.ts";

@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// The real boxes of the stage's words, in Chromium's fonts, on a sample of crowded moments.
+// The actual bounding boxes of the stage's words, in Chromium's fonts, on a sample of crowded frames.
 
 import assert from "node:assert/strict";
 import { browserTest } from "../../support/browser.ts";
@@ -40,7 +40,7 @@ browserTest("on a phone, Undo's notice covers no member", "blank", async ({ page
   await page.goto(url + await addressOf(SCENES.write()));
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await page.evaluate(() => {
-    // The notice goes by itself, so it is measured as it appears.
+    // The notice disappears by itself, so it is measured as soon as it appears.
     new MutationObserver(() => {
       const notice = document.querySelector(".notice")?.getBoundingClientRect();
       if (notice) {
@@ -61,7 +61,7 @@ function collisions(): string[] {
   const edge = stage.getBoundingClientRect();
   const texts = [...stage.querySelectorAll("text")].map((node) => {
     const { left, right, top, bottom } = node.getBoundingClientRect();
-    // A line's box is higher than its letters.
+    // A line box is taller than its letters.
     const spare = (bottom - top - 0.85 * parseFloat(getComputedStyle(node).fontSize)) / 2;
     return { node, name: node.textContent.trim(), left, right, top: top + spare, bottom: bottom - spare };
   });

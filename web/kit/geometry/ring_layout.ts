@@ -9,7 +9,7 @@ export type LabelSide = "above" | "below" | "left" | "right";
 export interface Place extends Point {
   /** Degrees; see angles.ts. */
   readonly angle: number;
-  /** Where the layout leaves room for its name. */
+  /** Where the layout reserves space for its name. */
   readonly labelSide: LabelSide;
   /** In the box of a site, where the label is close under the disc. */
   readonly inSite?: true;
@@ -153,7 +153,7 @@ const CROWDED: Partial<Record<StageForm, FormRules>> = {
   embed: { ...FORMS.embed, discRadiusMax: 22, topRoom: 104, bottomRoom: 108 },
 };
 
-/** The room in a stage of this form and size. A stage that is not laid out yet counts as a small one. */
+/** The space in a stage of this form and size. A stage that is not laid out yet counts as a small one. */
 export function stageBox(
   form: StageForm,
   size: { readonly width: number; readonly height: number },

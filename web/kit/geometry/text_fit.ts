@@ -19,7 +19,7 @@ export function fitName(label: string, unitsMax: number): string {
   return fitLabel(label, unitsMax - 1) + [...label].at(-1)!;
 }
 
-/** Like `fitLabel`, but keeps the end, which tells the keys of one folder apart: "…/web-1". */
+/** Like `fitLabel`, but keeps the end, which distinguishes keys with a common prefix: "…/web-1". */
 export function fitEnd(label: string, unitsMax: number): string {
   const reversed = (text: string) => [...text].reverse().join("");
   return reversed(fitLabel(reversed(label.slice(-2 * unitsMax - 2)), unitsMax));

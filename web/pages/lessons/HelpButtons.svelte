@@ -9,11 +9,11 @@ interface Props {
   readonly hint: string | null;
   readonly canUndo: boolean;
   readonly canReset: boolean;
-  /** The only way on is back. */
+  /** The reader can continue only by undoing. */
   readonly isStuck?: boolean;
   readonly onundo: () => void;
   readonly onreset: () => void;
-  /** The first press shows the hint, and the next ones do what it says. Null if there is nothing to advise. */
+  /** The first press shows the hint, and later ones apply it. Null if there is no hint. */
   readonly onhelp: (() => void) | null;
   readonly text: LearnStrings;
   /** More controls for the same row. */

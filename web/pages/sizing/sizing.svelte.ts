@@ -76,7 +76,7 @@ export class Sizing {
     this.ignored = ignoredIn(link, { sites: this.sites.sites!, isTable });
   }
 
-  /** A placement was typed, so its answers take the table's place. */
+  /** A placement was typed, so its answers replace the table. */
   leaveTable(): void {
     const { text, sites } = this.sites;
     this.showsSizes = false;

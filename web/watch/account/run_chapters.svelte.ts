@@ -97,7 +97,7 @@ export class RunChapters {
   }
 }
 
-/** A branch from before its member got a request would tell of that request, and never carry it out. */
+/** A branch from before the member received a request would list that request, but never execute it. */
 function startMsOf({ atMs, sections: [first] }: Chapter): number {
   return Math.ceil(first?.atMs === atMs ? first.receivedAtMs ?? atMs : atMs);
 }

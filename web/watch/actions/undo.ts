@@ -1,6 +1,6 @@
-// Takes back the visitor's last action, by branching just before it, or by returning to the run that it branched
-// from. Nothing is rewritten. The run's own events
-// say what can be undone, since each action's events carry the number of its press.
+// Undoes the visitor's last action, by branching just before it, or by returning to the run that it branched
+// from. Nothing is rewritten. What can be undone is derived from the run's events, since each action's events
+// carry the number of its press.
 
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import { abortable } from "#web/kit/abortable.ts";

@@ -17,7 +17,7 @@ export interface RecordedRequest {
   outcome: OperationOutcome;
   found?: string | null;
   readonly summary: RequestSummary;
-  /** Its member's applied index at the response. */
+  /** The member's applied index at the time of the response. */
   applied?: number | undefined;
   readonly isSerializable: boolean;
   isStale?: boolean;

@@ -72,7 +72,7 @@ let memberPanel: "raft" | "disk" | "flags" = $state("raft");
 
 const isWatching = $derived(tab === "stage" && !first);
 const hasChapters = $derived(isWatching && !session.story && !session.stage.overlay.hidesQuorum);
-/** A notice lies over the headline if there is one, because on the stage it would cover members. */
+/** A notice overlays the headline if there is one, because on the stage it would cover members. */
 const hasHeadline = $derived(
   (isWatching && !session.story && !panels.reportOpen) || (tab === "log" && session.step !== null),
 );

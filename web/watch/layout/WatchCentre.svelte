@@ -100,7 +100,7 @@ const form = $derived.by((): StageForm => {
 .small .state {
   height: 72px;
 }
-/* A low stage has no free room at its top, so it gives way. */
+/* A low stage has no free space at its top, so the headline grows instead of overlapping it. */
 .low .state {
   height: auto;
   min-height: 56px;

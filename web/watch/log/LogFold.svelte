@@ -7,7 +7,7 @@ import type { Fold } from "./log_slots.ts";
 
 let { fold, size, isInline = false }: { fold: Fold; size: CellSize; isInline?: boolean } = $props();
 
-/** From this width on, a snapshot is named in full. */
+/** From this width on, a snapshot's label is written in full. */
 const WIDE_MIN = 64;
 
 const page = getPage();

@@ -1,14 +1,14 @@
 // Fits a command into a cell. Each command has several wordings, from the fullest to the shortest. A cell gets
-// the first that fits and that tells it from its neighbours.
+// the first that fits and that distinguishes it from its neighbours.
 
 import { fitLabel, unitCount } from "#web/kit/geometry/text_fit.ts";
 import type { logEn } from "./en.ts";
 import type { Command } from "./entry_command.ts";
 import { shortCommand, SIGNS } from "./entry_words.ts";
 
-/** In letters. A column is as wide as the first if there is room, and folds rather than go below the second. */
+/** In letters: a column's preferred width, and the minimum below which columns are folded. */
 const [WIDE_UNITS, NARROW_UNITS] = [14, 8];
-/** Less of a key or a value than this says nothing. It includes the ellipsis. */
+/** The shortest useful part of a key or a value, including the ellipsis. */
 const PART_UNITS_MIN = 4;
 
 type Words = typeof logEn.matrix.cells;
@@ -28,13 +28,13 @@ export function cellText(cell: CellCommand, unitsMax: number): string {
   return shortCommand(plainOf(command), neighbours.map(plainOf), unitsMax);
 }
 
-/** The letters that a cell takes when its column is narrow, and when it is wide. */
+/** A cell's width in letters when its column is narrow, and when it is wide. */
 export function cellUnits(cell: CellCommand): { readonly narrow: number; readonly wide: number } {
   const wide = unitCount(cellText(cell, WIDE_UNITS));
   if (wide <= NARROW_UNITS) return { narrow: wide, wide };
   const narrow = readableText(cell, NARROW_UNITS);
   if (narrow !== undefined) return { narrow: unitCount(narrow), wide };
-  // A word is never cut to save room.
+  // A word is never truncated to save space.
   return { narrow: cell.command.kind === "put" ? NARROW_UNITS : wide, wide };
 }
 

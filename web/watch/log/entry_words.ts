@@ -1,4 +1,4 @@
-// What the log says of an entry in full, and the last resort for a command that does not fit into its cell.
+// An entry's full description, and the fallback for a command that does not fit into its cell.
 
 import { fitLabel, fitName } from "#web/kit/geometry/text_fit.ts";
 import { bytesText } from "#web/text/bytes.ts";

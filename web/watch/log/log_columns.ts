@@ -47,7 +47,7 @@ export function chooseColumns(choice: ColumnChoice): Column[] {
   return [...used, ...freeIndexes.map((index): Column => ({ first: index, last: index, kind: "free" }))];
 }
 
-/** The columns that it takes to keep in view what matters. The others show further recent entries. */
+/** The number of columns needed to keep the important entries in view. The others show more recent entries. */
 export function neededColumnCount(choice: ColumnChoice): number {
   return neededEnds(choice).sorted().length;
 }

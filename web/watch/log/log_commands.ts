@@ -11,7 +11,7 @@ import { CELL_FONT_SIZE, COLUMN_GAP } from "./log_layout.ts";
 import type { Widths } from "./log_widths.ts";
 
 const LETTER_WIDTH = wordWidth("x", CELL_FONT_SIZE);
-/** Beside the text of a plain cell, and of one that is widened for it, where an ellipsis may take two letters. */
+/** Text padding in a plain cell, and in a widened one, where an ellipsis may be two letters wide. */
 const [PADDING_MIN, PADDING] = [3, 11];
 
 export class LogCommands {
@@ -34,7 +34,7 @@ export class LogCommands {
     return cellText(this.#inContext(this.commandOf(cell), cell.index), unitsIn(columnWidth));
   }
 
-  /** The widths of the column at an index. One whose commands fit into `plainWidth` asks for no more. */
+  /** The widths of the column at an index. Both are `plainWidth` if its commands fit into that. */
   widthsAt(index: LogIndex, plainWidth: number): Widths {
     const units = this.#at(index).map((command) => cellUnits(this.#inContext(command, index)));
     const widthOf = (size: keyof Widths) => {
@@ -49,7 +49,7 @@ export class LogCommands {
     return { command, neighbours, words: this.#words };
   }
 
-  /** Each different entry once. */
+  /** One command for each distinct entry. */
   #at(index: LogIndex): readonly Command[] {
     const known = this.#atIndex.get(index);
     if (known) return known;

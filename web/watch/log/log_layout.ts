@@ -26,7 +26,7 @@ export interface LogLayout {
   readonly namesX: number;
   readonly cellsX: number;
   readonly headHeight: number;
-  /** While no column is widened for its command. */
+  /** Applies when no column is widened for its command. */
   readonly columnCount: number;
   readonly columnWidth: number;
   readonly cellHeight: number;

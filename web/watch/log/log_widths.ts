@@ -1,5 +1,5 @@
-// Gives each column of the log its width. A column widens for its command while there are empty columns. When
-// room runs out, the older columns narrow first. If their commands would become unreadable, more of them fold.
+// Computes the width of each log column. A column widens for its command while there are empty columns. When
+// space runs out, the older columns narrow first. If their commands would become unreadable, more of them fold.
 
 import { chooseColumns, type Column, type ColumnChoice, neededColumnCount } from "./log_columns.ts";
 
@@ -12,13 +12,13 @@ export interface Widths {
 }
 
 export interface WidthChoice extends ColumnChoice {
-  /** That of each of the `count` columns while all are alike. */
+  /** The width of each of the `count` columns when all are equal. */
   readonly plainWidth: number;
-  /** What the commands of one index ask for. */
+  /** The widths needed by the commands at one index. */
   widthsAt(index: number): Widths;
 }
 
-/** So many of the newest columns stay wide, at the cost of older ones. */
+/** This many of the newest columns stay wide, at the expense of older ones. */
 const WIDE_COUNT = 2;
 /** Absorbs rounding errors. */
 const SLACK = 1e-6;
@@ -43,7 +43,7 @@ export function placeColumns(choice: WidthChoice): PlacedColumn[] {
   const free = Array.from({ length: freeCount }, (_, at): Column => {
     return { first: newest + 1 + at, last: newest + 1 + at, kind: "free" };
   });
-  // The rest goes to the empty columns if there are any, so that the others keep their places.
+  // The remainder goes to the empty columns if there are any, so that the others do not move.
   const allWidths = freeCount > 0
     ? [...widths, ...free.map(() => left / freeCount)]
     : widths.map((width) => width + left / widths.length);
@@ -55,7 +55,7 @@ export function placeColumns(choice: WidthChoice): PlacedColumn[] {
   });
 }
 
-/** As many columns as stay readable, but never fewer than what must stay in view. */
+/** As many columns as remain readable, but never fewer than must stay in view. */
 function usedColumns(choice: WidthChoice): readonly Column[] {
   const room = choice.count * choice.plainWidth;
   let countMin: number | undefined;

@@ -1,5 +1,5 @@
 // The runs of one page: the live cluster, branches of it, and runs opened from links. One of them is on the
-// stage, and another may be shown beside it. visitor_work.ts says which may be closed.
+// stage, and another may be shown beside it. visitor_work.ts determines which may be closed.
 
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
@@ -18,7 +18,7 @@ export interface BranchPoint extends Pick<ClusterFrame, "members"> {
   readonly from?: SimRun | undefined;
   /** The playhead of the run on the stage. */
   readonly pastMs: number | null;
-  /** The press that the branch takes back, if it is an undo. */
+  /** The press that the branch undoes, if it is an undo. */
   readonly undoes?: number | undefined;
   /** Asked when the branch is ready, since the visitor can pause meanwhile. */
   isPaused(): boolean;
@@ -47,7 +47,7 @@ export class Runs {
   /** Aborted when the stage gets a new owner, which cancels pending branches. */
   signal: AbortSignal = new AbortController().signal;
 
-  /** The presses that the visitor has taken back, and has not returned to since. */
+  /** The presses that the visitor has undone, and has not returned to since. */
   readonly undone = new Set<number>();
   /** Called when a run with the visitor's work has been closed to make room. */
   onEvict: (lane: Lane) => void = () => {};
@@ -129,7 +129,7 @@ export class Runs {
     this.#enter(lane);
   }
 
-  /** Takes back a branch's only action: the run that was left returns, and the branch goes. */
+  /** Undoes a branch's only action: restores the previous run, and closes the branch. */
   returnTo(left: Lane, undonePress: number): void {
     const branch = this.lane;
     this.undone.add(undonePress);
@@ -210,7 +210,7 @@ export class Runs {
   }
 
   /**
-   * Replaces the page's own cluster, which gets a new lane. The other lanes go with the old one, apart from
+   * Replaces the page's own cluster, which gets a new lane. The other lanes close with the old one, apart from
    * links that are not on the stage.
    */
   async startOver(plan: ClusterPlan, disks?: FirstDisks): Promise<void> {
@@ -269,7 +269,7 @@ export class Runs {
   }
 
   #bringBack({ own, others, shown, signal }: FormerRuns): void {
-    // Outside Watch, a run that a page has opened ends with that page's hold on the stage.
+    // Outside Watch, a run that a page has opened closes when that page releases the stage.
     const kept = others.filter((lane) =>
       rootOf(lane).id === 0 ? rootOf(lane) === own : lane.address !== null || signal === this.signal
     );

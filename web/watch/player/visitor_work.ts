@@ -1,8 +1,8 @@
 // The one rule for the visitor's work: an action that they took in Watch stays within two presses of the default
-// screen, until they undo it, start over, or are told that it will go.
+// screen, until they undo it, start over, or are warned of its loss.
 //
-// Watch offers every run that has such an action and is not on the stage. What closes a run, or chooses the one
-// that a reload finds, asks here first.
+// Watch offers every run that has such an action and is not on the stage. All code that closes a run, or chooses
+// the one to store for a reload, uses this module.
 
 import { actionsIn } from "#workers/browser/event_log.ts";
 import { type Lane, openParentOf, OWN_ADDRESS, rootOf } from "./lane.ts";
@@ -15,24 +15,24 @@ export interface OpenRuns {
   /** On the stage, and beside it. */
   readonly lane: Lane;
   readonly beside: Lane | null;
-  /** The presses that the visitor has taken back. */
+  /** The presses that the visitor has undone. */
   readonly undone: ReadonlySet<number>;
 }
 
-/** A reload finds one run of each. */
+/** One run in each slot survives a reload. */
 export type RunSlot = "own" | "link";
 
 export interface HiddenRun {
   readonly lane: Lane;
-  /** Of its actions that the run on the stage lacks. */
+  /** The number of its actions that the run on the stage lacks. */
   readonly count: number;
 }
 
-/** The runs to offer, newest first. None is offered for actions that a fuller one has too. */
+/** The runs to offer, newest first. A run is omitted if a longer one contains all its actions. */
 export function hiddenRuns(runs: OpenRuns): readonly HiddenRun[] {
   const { lane: shown, lanes, undone } = runs;
   const hiddenIn = (lane: Lane) => {
-    // A recording's later actions are not the visitor's, but a branch of it hides them all the same.
+    // A recording's later actions are not the visitor's, but a branch of it still hides them.
     const actions = rootOf(lane) === rootOf(shown) ? [...actionsOf(lane)] : pressesOf(lane);
     return actions.filter((action) => !undone.has(action) && !actionsOf(shown).has(action));
   };
@@ -57,7 +57,7 @@ export function holdsWork(lane: Lane, { lanes, undone }: OpenRuns): boolean {
   return lane.address !== null && pressesOf(lane).some((press) => !undone.has(press) && !isElsewhere(press));
 }
 
-/** The run that has to go because there are too many. The runs of a lesson never displace those of Watch. */
+/** The run to close when there are too many. The runs of a lesson never displace those of Watch. */
 export function surplusLane(runs: OpenRuns): Lane | null {
   const { lane, beside } = runs;
   return laneToClose(runs, { staying: [lane, beside, lane.left?.lane], countMax: LANE_COUNT_MAX });
@@ -69,7 +69,7 @@ export function threatenedLane(runs: OpenRuns): Lane | null {
   return lane !== null && holdsWork(lane, runs) ? lane : null;
 }
 
-/** Where Undo leads if this press is the first action of a branch: back to the run that was left. */
+/** The target of Undo if this press is the first action of a branch: the run that the visitor left. */
 export function returnAfterUndo(press: number, { lane, lanes, undone }: OpenRuns): Lane["left"] {
   const { left } = lane;
   if (left === null || lane.address === null || !lanes.includes(left.lane)) return null;
@@ -85,7 +85,7 @@ export function slotOf({ address }: Lane): RunSlot | null {
 }
 
 /**
- * Whether the run on the stage takes the place of the one that is stored in its slot. Merely opening a run does
+ * Whether the run on the stage replaces the one that is stored in its slot. Merely opening a run does
  * not, but an undo does, or the action would come back with a reload.
  */
 export function replacesStored(stored: Lane | null, { lane, lanes }: OpenRuns): boolean {
@@ -101,7 +101,7 @@ function actionsOf({ cluster }: Lane): ReadonlySet<number> {
   return actionsIn(cluster.archive);
 }
 
-/** First those without work, and of those with work the oldest. The first lane stays, as does a run's origin. */
+/** Runs without work close first, then the oldest with work. The first lane stays, as does a run's origin. */
 function laneToClose(
   runs: OpenRuns,
   { staying, countMax }: {

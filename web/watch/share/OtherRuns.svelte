@@ -1,5 +1,5 @@
 <script lang="ts">
-// Offers the visitor's runs that are not on the stage, and says which of them a reload or another branch would cost.
+// Offers the visitor's runs that are not on the stage, and warns which would be lost to a reload or another branch.
 // It also warns when the present run cannot be stored in full.
 import { getPage } from "#web/app/page.svelte.ts";
 import { accountOf } from "../account/feed.ts";
@@ -13,7 +13,7 @@ const session = getSession();
 const { player, lastRun } = session;
 const { runs } = player;
 const text = $derived(page.text.runs.lastRun);
-/** That of the page, which is null in a lesson. */
+/** The page's address, which is null in a lesson. */
 const address = $derived(session.stage.handle.address);
 
 // The runs' events are not reactive. They change with each frame, so what reads them depends on the frame.
@@ -36,7 +36,7 @@ const earlier = $derived(
 );
 let opening: RunSlot | null = $state(null);
 
-/** A link's page leaves the visitor's own runs to the playground. */
+/** On a link's page, the visitor's own runs are not offered. The playground offers them. */
 function belongsHere(lane: Lane): boolean {
   return address === OWN_ADDRESS || slotOf(lane) === "link" || rootOf(lane) === rootOf(player.lane);
 }

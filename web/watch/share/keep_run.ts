@@ -52,7 +52,7 @@ async function serialise(
   if (cluster.textUntil) return await cluster.textUntil(atMs, isExact);
   const file = simulatedPart(await cluster.branchAt(atMs), cluster.archive);
   if (root.textOfBranch) return await root.textOfBranch(file);
-  // A run that goes on where an opened recording ends needs no new recording.
+  // A run that continues from the end of an opened recording needs no new recording.
   const live = root.recording;
   const continues = live !== undefined && live.recording.endMs === file.from?.queue.nowMs;
   return await (continues

@@ -40,7 +40,7 @@ export class LastRun {
   earlier: BySlot<StoredRun> = $state.raw(NONE);
   /** The lanes on which the visitor has opened those. */
   reopened: BySlot<Lane> = $state.raw(NONE);
-  /** The runs that a reload is to find. They are stored even if they have left the stage by then. */
+  /** The runs to keep across a reload. They are stored even if they have left the stage by then. */
   #chosen: BySlot<Lane> = $state.raw(NONE);
   #kept: BySlot<KeptRun> = $state.raw(NONE);
   /** Null until `start`. An embed never starts, and so stores nothing. */
@@ -78,7 +78,7 @@ export class LastRun {
     return stored === lane && !this.#keptOf(lane)?.limit;
   }
 
-  /** Whether a run of this visit takes the place of the earlier one. */
+  /** Whether a run of this visit replaces the earlier one. */
   isReplaced(slot: RunSlot): boolean {
     return this.#chosen[slot] !== null;
   }
@@ -108,7 +108,7 @@ export class LastRun {
     const { lane, lanes } = this.#runs;
     const slot = slotOf(lane);
     if (slot === null || this.#loading === null || this.#chosen[slot] === lane) return;
-    // Of several tabs, only the one with the live cluster, whose disks are in the browser, stores its own run.
+    // Of several tabs, only the one that hosts the live cluster and its disks stores its own run.
     if (slot === "own" && lanes[0]!.cluster.kind !== "live") return;
     if (replacesStored(this.#chosen[slot], this.#runs)) this.#chosen = { ...this.#chosen, [slot]: lane };
   }

@@ -5,7 +5,7 @@ import type { Session } from "../session.svelte.ts";
 
 /**
  * @param address the page of Watch that the run belongs to. By default, it is the present one.
- * @returns null if the run is refused, or waits for the visitor's consent.
+ * @returns null if the run is rejected, or needs the visitor's consent.
  */
 export async function openFile(
   session: Session,

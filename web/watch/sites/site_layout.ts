@@ -143,7 +143,7 @@ export function siteLayout(sites: readonly SiteIndexes[], stage: StageBox): Site
   };
 }
 
-/** The grid with the most lines under each name, for a role, a vote or a fault, whose discs are not small. */
+/** The grid with the most lines under each name (for a role, a vote or a fault) that avoids small discs. */
 function roomiestGrid(sites: readonly SiteIndexes[], usual: Spacing, free: Point) {
   const withLines = (spacing: Spacing, count: number) => ({
     ...spacing,

@@ -74,7 +74,7 @@ const violated = $derived(
  */
 const starting = $derived(member.state === "starting");
 const faults = $derived(faultTexts(session.frame, member, text.stage).join(", "));
-/** Everything that the stage has to say about the member, whether or not there is room for it. */
+/** The member's full description, including what does not fit on the stage. */
 const label = $derived.by(() => {
   const { frame } = session;
   const { name } = member;

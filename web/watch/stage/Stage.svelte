@@ -146,7 +146,7 @@ const traffic = $derived.by(
 );
 
 const thinOut = fewAtOnce();
-/** The messages that a reader can follow. */
+/** The messages that a viewer can follow. */
 const flights = $derived(session.tooFast ? [] : thinOut(session.frame.flights, session.isCrowded));
 const bundles = $derived(
   bundleFlights(flights).flatMap((bundle) => {

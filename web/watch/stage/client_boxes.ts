@@ -135,8 +135,8 @@ function typed(request: ClientRequest): string {
 }
 
 /**
- * The answer to a client's last request, or how long it has been waiting.
- * @param failure what the page's own client knows about a request that reached no member.
+ * The response to a client's last request, or how long it has been waiting.
+ * @param failure the page client's error for a request that reached no member.
  */
 export function clientCaption(client: ClientBoxData, failure: string | null, strings: Strings): string {
   const { who, what, waitsMs, count, waitingCount, outcome, response } = client;

@@ -1,21 +1,21 @@
-// Under load, nobody can follow every message, and each mark that moves costs time. The stage then draws a few.
+// Under load, the stage draws only a few messages: nobody can follow them all, and each moving mark costs time.
 
 import type { ClusterFrame, Flight } from "#core/cluster/frame/frame.ts";
 
-/** Messages of replication that are drawn at once in a crowd. */
+/** The most replication messages that are drawn at a time while the stage is crowded. */
 const MARK_COUNT_MAX = 8;
 /** One write puts up to three messages on each of the leader's links. */
 const CROWD_PER_PEER = 3;
 const CROWD_COUNT_MIN = 16;
 
-/** A crowd ends only when half of it has gone, so that the picture does not flip between two ways of drawing. */
+/** The threshold halves while the stage is crowded, so that the picture does not flicker between two modes. */
 export function isCrowded({ flights, members, clock }: ClusterFrame, wasCrowded: boolean): boolean {
   const limit = Math.max(CROWD_PER_PEER * (members.length - 1), CROWD_COUNT_MIN);
   const count = flights.filter((flight) => isRoutine(flight) && !flight.kind.startsWith("heartbeat")).length;
   return !clock.paused && count > (wasCrowded ? limit / 2 : limit);
 }
 
-/** @returns a function that gives the messages to draw. One that is drawn stays until it lands. */
+/** @returns a function that selects the messages to draw. A selected message stays until it arrives. */
 export function fewAtOnce(): (flights: readonly Flight[], isCrowd: boolean) => readonly Flight[] {
   let drawnIds = new Set<string>();
   return (flights, isCrowd) => {
@@ -25,7 +25,7 @@ export function fewAtOnce(): (flights: readonly Flight[], isCrowd: boolean) => r
   };
 }
 
-/** Free places go to the newest messages, which have most of their way ahead, and each to another link. */
+/** Free slots go to the newest messages, which have the farthest to travel, each on a different link. */
 function sampleOf(flights: readonly Flight[], drawnIds: ReadonlySet<string>): readonly Flight[] {
   const routine = flights.filter(isRoutine);
   const sample = routine.filter(({ messageId }) => drawnIds.has(messageId));

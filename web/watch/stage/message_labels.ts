@@ -1,4 +1,4 @@
-// What messages say on the stage. Equal ones from one sender have one label, and heartbeats have none.
+// The labels of messages on the stage. Identical messages from one sender share a label, and heartbeats have none.
 
 import { refusalIn } from "#core/cluster/frame/cast_votes.ts";
 import type { ClusterFrame, Flight } from "#core/cluster/frame/frame.ts";

@@ -1,11 +1,11 @@
-// The clients of this page that stand at the side of the stage, and the proxy that some of them go through.
+// This page's clients, drawn at the side of the stage, and the proxy that some of them go through.
 
 import type { Session } from "../session.svelte.ts";
 import { type ClientBoxData, clientBoxes, clientCaption } from "./client_boxes.ts";
 import type { ClientFacts } from "./words/word.ts";
 
 export interface ShownClient extends ClientFacts {
-  /** Where its open request is: at the member with this index, or at the proxy. */
+  /** Where its pending request is: at the member with this index, or at the proxy. */
   readonly asks: number | "proxy" | null;
   /** Null for the proxy. */
   readonly last: Pick<ClientBoxData, "count" | "outcome" | "answered"> | null;
@@ -19,7 +19,7 @@ const DOOR_WIDTH_MIN = 480;
 export function shownClients(session: Session, stageWidth: number): readonly ShownClient[] {
   const { page, proxy, frame: { members }, client: { state } } = session;
   const hasDoor = proxy.member !== null && stageWidth >= DOOR_WIDTH_MIN;
-  // All clients of the load go the same way.
+  // All clients of the load use the same route.
   const usesProxy = ({ who }: ClientBoxData) =>
     proxy.clients.some((client) => (client === "you" || client === "shell" ? client : "load") === who);
   const ownFailure = !session.player.isPast && state.kind === "failed" ? page.text.reason(state.why) : null;

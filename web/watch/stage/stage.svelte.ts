@@ -41,7 +41,7 @@ export class StageHandle {
   /** Gives the stage back before the scope ends. */
   readonly release: () => void;
   readonly owner: StageOwner | null;
-  /** That of the playground or of a link. Null for any other page. */
+  /** The address of the playground or of a link. Null for any other page. */
   readonly address: string | null;
   readonly #player: Player;
 
@@ -128,7 +128,7 @@ export class Stage {
     return this.handle;
   }
 
-  /** Takes the stage for a link. The visitor's work on it outlasts `signal`. */
+  /** Acquires the stage for a link. The visitor's work on it outlives `signal`. */
   acquireForLink(signal: AbortSignal, address: string): StageHandle {
     signal.throwIfAborted();
     this.#handOver({ stageOwner: null, address });

@@ -1,4 +1,4 @@
-// Which messages belong to the step that the visitor looks at.
+// Selects the messages that belong to the step being shown.
 
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { Flight } from "#core/cluster/frame/frame.ts";

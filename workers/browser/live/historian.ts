@@ -158,7 +158,7 @@ export class Historian implements HistorianControl {
     { endMs, options, branch, events, roster, statuses }: RunTextRequest,
   ): Promise<RunText | Reason> {
     const archive = this.#archive;
-    // A request whose answer got lost is followed by one with the same events.
+    // If a response was lost, the next request repeats the same events.
     for (const event of events.filter(({ number }) => number > this.#eventNumber)) {
       keepByTime(archive, event);
       this.#eventNumber = event.number;

@@ -46,9 +46,9 @@ export class LiveMemory {
   /** All actions except client requests. */
   #actions: TimedAction[] = [];
   #fromMs: number | null = null;
-  /** The newest event that the historian has got. */
+  /** The newest event that the historian has received. */
   #sentNumber = 0;
-  /** The first state of each branch, in the form in which it can go back to the historian. */
+  /** The first state of each branch, in a form that can be sent back to the historian. */
   readonly #originTexts = new WeakMap<SimulatorState, string>();
   #spanPollTimer: ReturnType<typeof setInterval> | null = null;
 

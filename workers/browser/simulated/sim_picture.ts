@@ -240,7 +240,7 @@ function faultsOf(run: SimRun): readonly LinkFault[] {
   });
 }
 
-/** The simulator also counts a wipe as damage, and for ever. After one, only the run's actions tell the two apart. */
+/** The simulator also counts a wipe as permanent damage. After one, only the run's actions distinguish the two. */
 function hasDamagedDisk(run: SimRun, id: MemberId): boolean {
   const { damaged, wiped } = run.sim.member(id);
   if (!damaged || wiped) return false;

@@ -23,7 +23,7 @@ interface Parts {
   readonly options: MemberOptions;
 }
 
-/** What keeps a member from serving its trace by default, and so from taking faults. */
+/** Why a member does not serve its trace by default, and so does not accept faults. */
 interface Obstacles {
   readonly isStatic: boolean;
   readonly isTraceGiven: boolean;

@@ -123,10 +123,10 @@ export class ResultLines {
   }
 }
 
-/** The chunks of a large response's line. While the first is gathered, each step gives an empty text. */
+/** The chunks of a large response's line. While the first is being collected, each step yields an empty string. */
 function* chunksOfLine(message: LargeMessage): Generator<string> {
   const texts = jsonTexts(message);
-  // The parts are taken out as they are joined, so that a stalled client holds them only once.
+  // The parts are removed as they are joined, so that only one copy stays in memory for a stalled client.
   const parts = ['{"result":'];
   let length = 0;
   for (const text of texts) {

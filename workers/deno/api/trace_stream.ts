@@ -123,7 +123,7 @@ export class TraceStream {
   }
 }
 
-/** The cell keeps no key, value or lease. */
+/** Strips the key, the value and the lease from a cell. */
 function withoutData(whole: LogCell): LogCell {
   const { details, ...cell } = whole;
   if (cell.kind !== "normal" || cell.internal || details?.kind === "joinLease") return whole;

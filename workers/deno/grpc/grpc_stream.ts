@@ -39,7 +39,7 @@ export class GrpcStream implements StreamListener {
   #call: OpenCall | null = null;
   readonly #received = new FrameReader();
   #messageCount = 0;
-  /** The message of a call that takes only one. */
+  /** The message of a call that has a single request. */
   #request: Uint8Array | null = null;
   #answering = false;
   /** A large response is sent in pieces, and others wait for it. */

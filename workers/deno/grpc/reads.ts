@@ -1,4 +1,4 @@
-// The calls whose response may be much larger than their request. A connection admits only so many of them at a
+// The calls that may have a much larger response than request. A connection admits a limited number of them at a
 // time (http2/read_admission.ts), in a member as in a proxy.
 
 import { fromBinary } from "@bufbuild/protobuf";
@@ -7,7 +7,7 @@ import { pathOf } from "#core/member/wire/rpc.ts";
 
 const RANGE_PATH = pathOf(KV.method.range);
 const TXN_PATH = pathOf(KV.method.txn);
-/** A longer request is not decoded here, because that would hold up other work. */
+/** A longer request is not decoded here, because that would block other work. */
 const DECODED_BYTES_MAX = 64 * 1024;
 
 export function isRead(path: string): boolean {
@@ -24,7 +24,7 @@ export function isSerializable(path: string, request: Uint8Array): boolean {
       request.case === "requestRange" && request.value.serializable
     );
   } catch {
-    // Its method refuses it.
+    // The method's handler rejects a malformed request.
     return false;
   }
 }

@@ -1,16 +1,16 @@
-// Divides the events that a proxy has received into responses for its client. It cannot pass them on as they came:
-// etcd and older members put any number of bytes into a response, and may give it a header ahead of its events.
+// Packs the events that a proxy has received into responses for its client. They cannot be forwarded unchanged:
+// etcd and older members send responses of any size, and a header may be ahead of the events.
 
 import { RESPONSE_BYTES_MAX, RESPONSE_OVERHEAD_BYTES } from "#core/member/kv/watch_reading.ts";
 import type { Event, KeyValue } from "#core/member/wire/gen/kv_pb.ts";
 
-/** Size of a pair in an event without its key and value, at most. It covers the event's own fields too. */
+/** Upper bound on the size of a pair in an event, without its key and value. It covers the event's own fields too. */
 const PAIR_OVERHEAD_BYTES = 64;
 const EVENTS_BYTES_MAX = RESPONSE_BYTES_MAX - RESPONSE_OVERHEAD_BYTES;
 
 export interface PackedEvents {
   readonly events: Event[];
-  /** Their size, at most. */
+  /** Upper bound on their size. */
   sizeBytes: number;
   /** The next response continues this one's revision. */
   fragment: boolean;

@@ -55,7 +55,7 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
   /** Bytes received since the last WINDOW_UPDATE for the connection. */
   #unacknowledgedBytes = 0;
   #sendWindow = INITIAL_WINDOW_BYTES;
-  /** The streams that wait for that window. They take turns, so a large response holds up no other. */
+  /** The streams waiting for that window. They are served round-robin, so a large response blocks no other. */
   readonly #turns = new Set<Http2Stream>();
   #initialStreamWindow = INITIAL_WINDOW_BYTES;
   /** Set when the peer lowers the HPACK table size: the next header block must announce a table size of 0. */
@@ -312,7 +312,7 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
     if (this.#sendWindow > WINDOW_BYTES_MAX) {
       throw new ConnectionFault(CODE.flowControlError, "window too large");
     }
-    // A stream with more to send joins the end again, where this loop finds it.
+    // A stream with more to send is queued again at the end, so this loop reaches it again.
     for (const stream of this.#turns) {
       if (this.#sendWindow === 0) break;
       this.#turns.delete(stream);

@@ -1,7 +1,7 @@
 // Lets the reads of one connection begin only as fast as its client takes their responses. A request is small and
-// its response may be large, so thousands of them at once would exceed the limit of unsent data. That goes for
-// reads that wait for a quorum too, since its return answers them all together. Serializable reads need no
-// quorum, so they have a lane of their own for when the common one is full.
+// its response may be large, so thousands of them at once would exceed the limit of unsent data. This includes
+// reads that wait for a quorum, since they all complete together when it returns. Serializable reads need no
+// quorum, so they have a separate lane for when the common one is full.
 
 import type net from "node:net";
 import { afterIo } from "../turns.ts";
@@ -13,10 +13,10 @@ const SERIALIZABLE_COUNT_MAX = 128;
 const BUFFERED_BYTES_MAX = 4 * 1024 * 1024;
 
 export interface Read {
-  /** Asked only if the read would have to wait. */
+  /** Called only if the read would have to wait. */
   isSerializable(): boolean;
   begin(): void;
-  /** Called in place of `begin`. */
+  /** Called instead of `begin`. */
   timeOut(): void;
 }
 
@@ -52,7 +52,7 @@ export class ReadAdmission {
   }
 
   /**
-   * Call this when a request has timed out for want of a quorum. Those that wait behind it would only do so in
+   * Call this when a request has timed out without a quorum. Otherwise the queued requests would time out in
    * turn, each after a whole timeout. In etcd, too, all waiting reads fail together. (linearizableReadLoop)
    */
   timeOutWaiting(): void {

@@ -209,7 +209,7 @@ export class ServerStream extends Http2Stream {
     this.#connection.reads.enter(this.id, { isSerializable, begin: () => this.#guard(begin), timeOut });
   }
 
-  /** Call this if the request has timed out for want of a quorum. */
+  /** Call this if the request has timed out without a quorum. */
   timeOutWaitingReads(): void {
     if (this.#isRead) this.#connection.reads.timeOutWaiting();
   }

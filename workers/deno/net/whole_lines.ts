@@ -14,12 +14,12 @@ export class WholeLines {
   #parts: Uint8Array[] = [];
   #heldBytes = 0;
 
-  /** Size of the line that has begun. */
+  /** Size of the incomplete line. */
   get heldBytes(): number {
     return this.#heldBytes;
   }
 
-  /** @returns the lines that these bytes complete, each with its end. */
+  /** @returns the lines that these bytes complete, each with its newline. */
   add(bytes: Uint8Array): Buffer[] {
     const lines: Buffer[] = [];
     let from = 0;
@@ -32,7 +32,7 @@ export class WholeLines {
     return lines;
   }
 
-  /** Takes out the line that has begun. */
+  /** Removes and returns the incomplete line. */
   takeRest(): Buffer {
     const rest = Buffer.concat(this.#parts);
     this.#parts = [];

@@ -1,8 +1,8 @@
-// Under steady load, leaves out an acknowledgement that only repeats the last one. A follower with clients gets
-// the commit index at once, in an empty append, and Raft acknowledges that too. The leader learns nothing from it,
-// and would be woken just as the client sends its next request.
+// Under steady load, drops an acknowledgement that only repeats the last one. A follower with clients gets the
+// commit index immediately, in an empty append, and Raft acknowledges that too. This carries no new information,
+// and would wake the leader just as the client sends its next request.
 //
-// A leader that probes does wait for such a reply. It probes after a broken connection, and again after each
+// A probing leader does wait for such a reply. It probes after a broken connection, and again after each
 // heartbeat, so the first acknowledgement after either is always sent.
 
 import { equalBytes } from "#core/base/bytes.ts";
@@ -15,7 +15,7 @@ const TYPE_FIELD = 0x08, APPEND_REPLY = 4, HEARTBEAT_REPLY = 9;
 
 export class RepeatedAcks {
   readonly #nowMs: () => number;
-  /** The last acknowledgement, while its first repeat may be left out. */
+  /** The last acknowledgement, as long as its first repeat may be dropped. */
   #last: Uint8Array | null = null;
   #connection = 0;
   #sentAtMs = -Infinity;

@@ -1,5 +1,5 @@
 // Finds the data directories of one cluster in a folder that may hold others too. The user is told to delete them,
-// so a directory is left out when in doubt.
+// so a doubtful directory is omitted.
 
 import { resolve } from "node:path";
 import type { MemberInfo } from "#core/member/io.ts";

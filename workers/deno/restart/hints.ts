@@ -88,9 +88,9 @@ function holds({ name, joined, start, cluster }: HeldMember, member: MemberInfo)
 }
 
 interface Ending {
-  /** All that it ran with; null if a short command brings them back. */
+  /** All the flags that it ran with; null if a short command restores them. */
   readonly settings: FlagValues | null;
-  /** By its diagnosis at the stop. */
+  /** According to its diagnosis when it stopped. */
   readonly isStray: boolean;
   /** The other members of its cluster. */
   readonly peers: readonly MemberInfo[];

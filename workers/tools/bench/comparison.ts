@@ -82,7 +82,7 @@ export function numbersAfter(option: string, otherwise: readonly number[]): read
   return at < 0 ? otherwise : Deno.args[at + 1]!.split(",").map(Number);
 }
 
-/** Whether `--only` lets a case with this name run. */
+/** Whether `--only` selects the case with this name. */
 export function isChosen(name: string): boolean {
   const at = Deno.args.indexOf("--only");
   return at < 0 || name.includes(Deno.args[at + 1]!);

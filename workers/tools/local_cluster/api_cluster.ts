@@ -1,4 +1,4 @@
-// Members that take no faults, such as those of a static cluster or etcd's own. etcd's API still tells their status.
+// Reads the status of members that accept no faults, such as a static cluster's or etcd's own, through etcd's API.
 
 import { readFileSync } from "node:fs";
 import type tls from "node:tls";
@@ -19,7 +19,7 @@ import { HOST } from "./members.ts";
 import { memberLines } from "./status_text.ts";
 
 const ANSWER_MS_MAX = 2_000;
-/** Of infra2 and infra3 in etcd's tutorials, and of infra1 in its Procfile. */
+/** The client URLs of infra2 and infra3 in etcd's tutorials, and of infra1 in its Procfile. */
 const TUTORIAL_CLIENT_URLS = [12379, 22379, 32379].map((port) => `http://${HOST}:${port}`);
 const NEEDS_LOGIN = /user name is empty|authentication failed|permission denied/;
 
@@ -44,7 +44,7 @@ export class ApiCluster {
   }
 
   /**
-   * The cluster at $ETCDCTL_ENDPOINTS, or that of the members in this folder, or else that at the usual ports.
+   * The cluster at $ETCDCTL_ENDPOINTS, or else the members in this folder, or else those at the usual ports.
    * @throws ClusterError if it needs a login.
    */
   static async find(login: Login | null): Promise<ApiCluster | null> {
@@ -143,7 +143,7 @@ function tlsOptions(): tls.ConnectionOptions {
   return { ca, cert, key };
 }
 
-/** Null if no member answers there. Only a member that asks for a login gets the password. */
+/** Null if no member responds there. The password is sent only to a member that requires a login. */
 async function ask(url: string, login: Login | null): Promise<Answer | null> {
   let refusal = "";
   for (const tried of new Set([null, login])) {
@@ -152,7 +152,7 @@ async function ask(url: string, login: Login | null): Promise<Answer | null> {
     );
     try {
       const status = await admin.status();
-      // A learner tells only its status.
+      // A learner serves only its status.
       return { status, members: status.isLearner ? [] : await admin.list() };
     } catch (error) {
       if (!(error instanceof CallError)) throw error;

@@ -122,7 +122,7 @@ export interface LessonStep {
   readonly showsBallot: boolean;
   /** The caption of a read says how often the key has been written. */
   readonly showsVersion: boolean;
-  /** A write says how long it took. Set-ups differ in network and disk, so other steps' times would mislead. */
+  /** Shows a write's latency. Set-ups differ in network and disk, so times in other steps would mislead. */
   readonly showsTimes: boolean;
   /** The picture shows plain servers and their data, for a reader who knows no roles or terms yet. */
   readonly showsServers: boolean;

@@ -1,19 +1,19 @@
-// Leads from any design to the nearest of a brief's cheapest designs, one member at a time.
+// Finds the path from any design to the nearest of a brief's cheapest designs, one member at a time.
 
 import { type Brief, type Design, sizeOf } from "./brief.ts";
 import { cheapestDesigns } from "./judge.ts";
 
 export type Advice =
-  /** No design holds. */
+  /** No design meets the brief. */
   | { readonly kind: "concede" }
-  /** The design is a cheapest one. */
+  /** The design is one of the cheapest. */
   | { readonly kind: "test" }
   | Change;
 
 export interface Change {
-  /** All that it takes to reach a cheapest design. */
+  /** The kinds of change needed to reach a cheapest design. */
   readonly kind: "add" | "remove" | "move" | "addAndMove" | "removeAndMove";
-  /** The next step takes a member from this site, and gives one to that. At most one of them is null. */
+  /** The next step removes a member at `from`, and adds one at `to`. At most one of them is null. */
   readonly from: number | null;
   readonly to: number | null;
   /** The number of members in a cheapest design. */

@@ -96,7 +96,7 @@ function designsWithin([first, ...rest]: readonly number[]): Design[] {
   );
 }
 
-/** Why no design holds. */
+/** Why no design meets the brief. */
 export function obstacleOf(brief: Brief): "sites" | "machines" | "latency" {
   if (brief.machines.length < 3 && brief.needs.some((need) => LOST[need].site)) return "sites";
   return cheapestDesigns({ ...brief, latency: null }).length === 0 ? "machines" : "latency";

@@ -71,12 +71,12 @@ export function compactionCycle(
 /** The size this long after the keys were loaded, without a quota. Compaction never shrinks the file. */
 export function fileBytesAfter(workload: Workload, seconds: number): number {
   const { todayBytes = 0, retention } = workload;
-  // Without compaction, the file has no free pages that new writes could take.
+  // Without compaction, the file has no free pages for new writes to reuse.
   const explainedBytes = estimatedBytesAfter(workload, retention === "none" ? 0 : seconds);
   return estimatedBytesAfter(workload, seconds) + Math.max(0, todayBytes - explainedBytes);
 }
 
-/** By the keys and writes alone. */
+/** Estimated from the keys and writes alone. */
 function estimatedBytesAfter(workload: Workload, seconds: number): number {
   const storedSeconds = Math.min(seconds, compactionCycle(workload).historySeconds);
   return Math.round(

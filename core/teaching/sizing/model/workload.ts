@@ -31,7 +31,7 @@ export interface Workload extends KeySet {
   readonly watchers: number;
   /** etcd's --snapshot-count; null for the release's default. */
   readonly snapshotCount: number | null;
-  /** The size that the database is known to have, unless the number of keys was derived from it. */
+  /** The database's known size, unless the number of keys was derived from it. */
   readonly todayBytes?: number;
 }
 

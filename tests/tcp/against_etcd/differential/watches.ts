@@ -107,7 +107,7 @@ async function watch(
 ): Promise<readonly WatchReport[]> {
   const reported: WatchReport[] = [];
   for await (const chunk of chunksOf(endpoint, "/v3/watch", { create_request: request })) {
-    // Older releases of etcd give the line's end a chunk of its own.
+    // Older releases of etcd send the newline as a separate chunk.
     if (chunk === "\n") continue;
     const report: WatchReport = JSON.parse(chunk).result;
     reported.push(report);

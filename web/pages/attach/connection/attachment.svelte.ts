@@ -191,7 +191,7 @@ export class Attachment {
     this.#startPolling(endpoint, { isNamed: true });
   }
 
-  /** Sends a request of the visitor, and adds what becomes of it to the events. */
+  /** Sends the visitor's request, and adds its outcome to the events. */
   async noted(request: KeyRequest, send: () => Promise<RequestResult<Json>>): Promise<RequestResult<Json>> {
     const caption = captionOf(request);
     const write = caption && new FollowedWrite(caption, this.#tracedLogs);

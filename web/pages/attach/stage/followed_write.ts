@@ -1,6 +1,6 @@
-// Finds out from the members' traces what became of a write that the page sent, and that got no confirmation.
-// A response does not name the write's entry, and a trace may withhold its key. So every new entry that could
-// be the write is followed, and there is a verdict only if they agree.
+// Determines from the members' traces the outcome of a write that the page sent, and that was not acknowledged.
+// A response does not identify the write's entry, and a trace may omit its key. So every new entry that could
+// be the write is tracked, and there is a result only if they agree.
 
 import type { LogIndex } from "#core/base/ids.ts";
 import type { LogPosition } from "#core/member/raft/log_position.ts";
@@ -74,7 +74,7 @@ export class FollowedWrite {
     }
   }
 
-  /** Every later leader has a committed entry, and no entry of an older term can follow it. (§5.4) */
+  /** Every later leader has each committed entry, and no entry of an older term can follow one. (§5.4) */
   #takeCommitted(cell: LogCell): void {
     if (this.#candidates.has(keyOf(cell)) && this.#isShown(cell)) this.#committedIndex ??= cell.index;
     for (const candidate of this.#candidates.values()) {

@@ -19,7 +19,7 @@ export type ObservedEvent =
     readonly name: string;
     readonly words: readonly string[];
   }
-  /** What the logs show of an unconfirmed write. `words` are its verb, what was asked, and its index if known. */
+  /** What the logs show of an unacknowledged write. `words` are its verb, the request, and its index if known. */
   | {
     readonly kind: "writeLost" | "writeCommitted";
     readonly name: string;

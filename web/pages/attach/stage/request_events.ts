@@ -1,4 +1,4 @@
-// Turns what became of the visitor's requests to an attached cluster into events.
+// Converts the outcomes of the visitor's requests to an attached cluster into events.
 
 import { shortText } from "#core/member/facts/request_facts.ts";
 import { deleteRangeRequest, putRequest } from "#core/member/kv/requests.ts";

@@ -31,7 +31,7 @@ const page = getPage();
 const STATES = { memory: "writing", disk: "stored", committed: "committed", applied: "committed" } as const;
 /** In the drawing's own units, before it is enlarged. */
 const [ROW_HEIGHT, GAP, LETTER_WIDTH] = [22, 2, 6];
-/** The room for a term of one digit, as "t2" and as "term 2". */
+/** The width of a one-digit term, as "t2" and as "term 2". */
 const TERM_WIDTHS = { short: 17, spelled: 40 };
 /** A narrower cell has a sign in place of a word such as "empty". */
 const WORD_WIDTH_MIN = 52;

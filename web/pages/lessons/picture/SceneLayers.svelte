@@ -29,7 +29,7 @@ interface Props {
   readonly ballot: readonly ElectionLine[];
   readonly choice?: ClientChoice | null;
   readonly text: LearnStrings;
-  /** The buttons or labels that point at the drawing. The logs' key comes after them, out of their way. */
+  /** The buttons or labels that point at the drawing. The logs' legend comes after them, not in between. */
   readonly children: Snippet;
 }
 let { lessonSession, step, scene, layout, ballot, choice = null, text, children }: Props = $props();

@@ -14,7 +14,7 @@ export function isCompactAt(width: number, { phone }: Page): boolean {
   return width < WIDE_WIDTH_MIN || phone || lowWindow.current;
 }
 
-/** A short laptop screen has no room for the result of a move under the picture, but has some under the story. */
+/** On a short laptop screen, a move's result does not fit under the picture, but does under the story. */
 export function isResultBesidePicture({ phone }: Page): boolean {
   return !phone && shortWindow.current;
 }

@@ -26,7 +26,7 @@ interface Props {
   readonly id: BriefId;
   readonly progress: CourseProgress;
   readonly learnText: LearnStrings;
-  /** The address of the next lesson, for a reader who would rather go on. */
+  /** The address of the next lesson, for skipping the brief. */
   readonly nextLesson: string;
   /** The ways to go on from a solved brief. The last lesson can run only a design that survives a site. */
   readonly onward: Snippet<[canRun: boolean]>;

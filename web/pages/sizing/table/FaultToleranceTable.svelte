@@ -149,7 +149,7 @@ function select(size: number): void {
 }
 table {
   --mark: 12px;
-  /* The downtime's column holds a figure, and then the plot. */
+  /* The downtime column holds a number, and then the plot. */
   --figure-width: 64px;
 }
 th,
@@ -273,7 +273,7 @@ summary {
     --mark: 9px;
   }
 }
-/* Only the members have room. Downtime and cost are in a row's details. */
+/* Only the members fit. Downtime and cost are in a row's details. */
 @container table (max-width: 679.9px) {
   .wide,
   .gloss {

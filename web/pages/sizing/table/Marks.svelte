@@ -1,5 +1,5 @@
 <script lang="ts">
-// A row of equal marks in the fault tolerance table. The figure beside them says the same, so they are decoration.
+// A row of identical marks in the fault tolerance table. They repeat the number beside them, so they are decorative.
 let { count, kind }: { count: number; kind: "up" | "down" | "copy" } = $props();
 </script>
 

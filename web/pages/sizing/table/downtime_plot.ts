@@ -1,13 +1,13 @@
 // The table's plot of downtime: one point in each row, on a logarithmic scale, joined by a line. Each row draws
-// its own stretch of the line, so the plot follows the rows' heights and needs no script.
+// its own segment of the line, so the plot follows the rows' heights and needs no script.
 
 import { line, scaleLog } from "d3";
 
 const MINUTES = { second: 1 / 60, minute: 1, hour: 60, day: 24 * 60, year: 365 * 24 * 60 };
-/** The scale always spans these, so that the ticks stay in place for the usual figures. */
+/** The scale always spans these, so that the ticks stay in place for typical values. */
 const USUAL_RANGE = [0.5 * MINUTES.minute, 14 * MINUTES.day] as const;
 const TICKS = ["minute", "hour", "day"] as const;
-/** In percent of the column, with room for a point at either end. */
+/** In percent of the column, with a margin for a point at either end. */
 const RANGE = [5, 95] as const;
 
 export interface DowntimePlot {
@@ -16,7 +16,7 @@ export interface DowntimePlot {
   readonly rows: readonly { readonly x: number; readonly path: string }[];
 }
 
-/** @param minutes each row's downtime a year. Less than a second is drawn as a second, as it is printed. */
+/** @param minutes each row's annual downtime. Less than a second is drawn as a second, as it is printed. */
 export function downtimePlot(minutes: readonly number[]): DowntimePlot {
   const drawn = minutes.map((value) => Math.max(value, MINUTES.second));
   const scale = scaleLog([Math.min(USUAL_RANGE[0], ...drawn), Math.max(USUAL_RANGE[1], ...drawn)], RANGE);

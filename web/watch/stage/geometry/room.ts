@@ -1,4 +1,4 @@
-// The free room on the stage: which boxes and lines stay clear of what is drawn there.
+// Collision tests for the stage: which boxes and lines stay clear of what is already drawn.
 
 import type { Point } from "#web/kit/geometry/angles.ts";
 import { type Area, overlap } from "#web/kit/geometry/ring_layout.ts";
@@ -42,14 +42,14 @@ export interface Segment {
   readonly to: Point;
 }
 
-/** Clips the segment to the box, one axis at a time, and tells whether anything is left. (Liang and Barsky) */
+/** Clips the segment to the box, one axis at a time, and returns whether anything is left. (Liang and Barsky) */
 export function passesThrough({ from, to }: Segment, box: Area): boolean {
   const [enterX, leaveX] = sharesWithin(from.x, to.x, [box.left, box.right]);
   const [enterY, leaveY] = sharesWithin(from.y, to.y, [box.top, box.bottom]);
   return Math.max(0, enterX, enterY) < Math.min(1, leaveX, leaveY);
 }
 
-/** The shares of the way from `start` to `end` at which it enters and leaves a range. */
+/** The fractions of the way from `start` to `end` at which it enters and leaves a range. */
 function sharesWithin(start: number, end: number, [low, high]: readonly [number, number]): [number, number] {
   if (start === end) return start > low && start < high ? [0, 1] : [1, 0];
   const atLow = (low - start) / (end - start);

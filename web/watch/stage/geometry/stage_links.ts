@@ -76,7 +76,7 @@ function shortWall(link: Segment & { readonly state: LinkState }, layout: RingLa
     ? { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }
     : oneWayLanes(link, layout).stopped.to;
   const share = (isBothWays ? 18 : 10) * layout.scale / Math.hypot(to.x - from.x, to.y - from.y);
-  // The wall ends on the side of the stopped lane, where its name is clear of the lane that works.
+  // The wall ends on the side of the blocked lane, where its label is clear of the working lane.
   const turn = link.state === "cutIn" ? -share : share;
   const across = { x: (from.y - to.y) * turn, y: (to.x - from.x) * turn };
   return {

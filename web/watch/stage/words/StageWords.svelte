@@ -1,14 +1,14 @@
 <script lang="ts">
-// Draws the placed words. A member's accessible name says the same as its label, and leaves nothing out.
+// Draws the placed words. A member's accessible name has the same text as its label, with nothing omitted.
 import { segmentPath } from "../geometry/flight.ts";
 import StageWord from "./StageWord.svelte";
 import type { Word, WordKind } from "./word.ts";
 
 let { words, names }: { readonly words: readonly Word[]; readonly names: readonly string[] } = $props();
 
-/** In the order in which a label is read. */
+/** In reading order. */
 const IN_LABEL: readonly WordKind[] = ["name", "leader", "role", "follower", "fault", "vote", "note"];
-/** Their own components draw these. */
+/** These are drawn by their own components. */
 const DRAWN_ELSEWHERE: readonly WordKind[] = ["copy", "client", "caption"];
 
 const leads = $derived(

@@ -1,4 +1,4 @@
-// Sets lines of text in blocks, and measures them.
+// Lays out lines of text in blocks, and measures them.
 
 import type { StageForm } from "#web/kit/geometry/ring_layout.ts";
 import { wordWidth } from "#web/kit/geometry/text_fit.ts";
@@ -20,7 +20,7 @@ const LINE_HEIGHT = 1.2;
 const SIGN_HEIGHT = 1.5;
 const SIGN_PADDING = 0.45;
 
-/** @param padding the room for a frame, to either side. */
+/** @param padding the space for a frame, on each side. */
 export function blockOf(lines: readonly Line[], measure: MeasureText, padding = { x: 0, y: 0 }): Block {
   const sized = lines.map((line) => {
     const isSign = line.style === "sign";

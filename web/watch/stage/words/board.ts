@@ -1,4 +1,4 @@
-// Holds the words that have their places, and gives the next one the first place that is free.
+// Holds the words placed so far, and puts the next one in the first free position.
 
 import { type Point, pointAt } from "#web/kit/geometry/angles.ts";
 import { type Area, overlap } from "#web/kit/geometry/ring_layout.ts";
@@ -20,23 +20,23 @@ import {
 import { obstaclesOf, reservedAreas } from "./obstacles.ts";
 import { type Block, type Ground, RANKS, type Word } from "./word.ts";
 
-/** A place for the middle of a block. */
+/** A candidate position for the centre of a block. */
 export interface Spot extends Point {
-  /** Draws a line from this point, or from the rings of the member that stands there. */
+  /** Draws a line from this point, or from the rings of the member at this point. */
   readonly leadFrom?: Point;
-  /** The block may lie on its own member's disc. */
+  /** The block may overlap its own member's disc. */
   readonly isOnDisc?: boolean;
-  /** Nothing but nearness ties it to its member, so it keeps away from other members' names. */
+  /** Only proximity links it to its member, so it must stay clear of other members' names. */
   readonly isLoose?: boolean;
   /** Its line may pass under other words and members. */
   readonly mayCross?: boolean;
-  /** There is hardly a place left: the block may also take reserved room, or stand beyond a wall. */
+  /** As a last resort, the block may also use reserved space, or be placed beyond a wall. */
   readonly isLastResort?: boolean;
 }
 
 export interface Wish extends Pick<Word, "key" | "kind" | "member"> {
   readonly detail?: string | null;
-  /** The ways to draw it, the best first. */
+  /** The ways to draw it, in order of preference. */
   readonly options: readonly { readonly block: Block; readonly spots: (size: Size) => Iterable<Spot> }[];
 }
 
@@ -58,7 +58,7 @@ export class Board {
     this.#reserved = reservedAreas(ground);
   }
 
-  /** @returns null if the word is left out. */
+  /** @returns null if the word is omitted. */
   place(wish: Wish): Word | null {
     const stronger = this.words.filter(({ kind }) => RANKS[kind] <= RANKS[wish.kind]);
     const canDisplace = stronger.length < this.words.length;
@@ -118,7 +118,7 @@ export class Board {
     return { from: pointAt(subject, isMember ? ringsRadius(layout) : 0, angle), to };
   }
 
-  /** Whether a reader can tell whose word it is: no wall is in between, and it is not in another site. */
+  /** Whether the word clearly belongs to its member: no wall is in between, and it is not in another site. */
   #isOnOwnSide(box: Area, { member, hasLead }: { member: number | null; hasLead: boolean }): boolean {
     const { layout, walls = [], sites } = this.ground;
     const place = layout.places[member ?? -1];
@@ -142,7 +142,7 @@ export class Board {
       );
   }
 
-  /** In a site, members stand side by side. A word under two of them could belong to either. */
+  /** In a site, members are side by side. A word under two of them could belong to either. */
   #isInColumn({ left, right }: Area, place: Point): boolean {
     return this.ground.layout.places.every((other) => {
       if (other === place || other.y !== place.y) return true;

@@ -1,4 +1,4 @@
-// Decides how each lasting fault is shown: by a sign at its member, a sign on its link, or a wall.
+// Chooses how each persistent fault is shown: by a sign at its member, a sign on its link, or a wall.
 
 import { byKind } from "#core/base/by_kind.ts";
 import type { MemberId } from "#core/base/ids.ts";
@@ -11,7 +11,7 @@ import type { Strings } from "#web/text/en.ts";
 import type { StageLink } from "../geometry/stage_links.ts";
 import type { LinkFacts, Wordings } from "./word.ts";
 
-/** A ring with more faulty links names them at their members, and leaves more walls than this without words. */
+/** With more faulty links than this, their signs move to the members. With more walls, the walls get no labels. */
 const LINK_WORD_COUNT_MAX = 4;
 
 export interface FaultSigns {
@@ -47,7 +47,7 @@ export function faultSigns(
   };
 }
 
-/** All lasting faults of a member in full, for its card and its accessible name. */
+/** All persistent faults of a member in full, for its card and its accessible name. */
 export function faultTexts(frame: ClusterFrame, member: HostedMember, text: Strings["stage"]): string[] {
   return lastingFaults(frame, member).map((fault) => wordingsOf(fault, frame, text)[0]!);
 }
@@ -99,7 +99,7 @@ function wallNames(
   });
 }
 
-/** What is left of a member's cuts without those that a wall between two sites shows; null for nothing. */
+/** A member's cuts, except those that a wall between two sites already shows; null if none remain. */
 function beyondSiteWalls(
   fault: LastingFault,
   member: HostedMember,

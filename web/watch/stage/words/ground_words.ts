@@ -1,4 +1,4 @@
-// The words about links, sites, the quorum and clients: how each can be written, and where it can stand.
+// The words about links, sites, the quorum and clients: their wordings and candidate positions.
 
 import type { Point } from "#web/kit/geometry/angles.ts";
 import { WATER_PAD } from "#web/kit/geometry/ring_layout.ts";
@@ -9,7 +9,7 @@ import type { Spot, Wish } from "./board.ts";
 import { alongside, anywhere, outside, stackedOn } from "./spots.ts";
 import type { ClientFacts, Ground, LinkFacts, MeasureText, StageFacts, Word } from "./word.ts";
 
-/** The room for a client's box or the proxy's door. */
+/** The space for a client's box or the proxy's door. */
 const CLIENT_SIZE: Size = { width: 42, height: 42 };
 /** The three dots that open a site's menu, at the right of its title. */
 const MENU_WIDTH = 26;
@@ -40,7 +40,7 @@ export function roundTrips({ sites, layout: { centre } }: Ground, measure: Measu
   });
 }
 
-/** A fault's sign has a line to its link. The name of a wall stands at one of its ends. */
+/** A fault's sign has a line to its link. A wall's label is placed at one of its ends. */
 export function linkWord({ a, b, wordings, wall }: LinkFacts, ground: Ground, measure: MeasureText): Wish {
   const { places, centre, scale } = ground.layout;
   const link = { from: places[a]!, to: places[b]! };
@@ -91,7 +91,7 @@ export function quorumWord(
   return { key: "quorum", kind: "quorum", member: null, options: [{ block, spots }] };
 }
 
-/** The room for a client's box, as near to its corner as possible. */
+/** The space for a client's box, as close to its corner as possible. */
 export function clientWord({ who }: ClientFacts, at: number, ground: Ground): Wish {
   const { width, height } = ground;
   const corner: Point = who === "proxy"

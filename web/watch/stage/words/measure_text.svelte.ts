@@ -30,7 +30,7 @@ function measureIn(family: string): MeasureText {
     const font = `${isBold ? 700 : 400} ${size}px ${family}`;
     if (font !== lastFont) context.font = font;
     lastFont = font;
-    // The page's figures all have the width of a zero, which a canvas cannot be told.
+    // The page uses tabular digits, which a canvas does not support, so each digit is measured as a zero.
     return context.measureText(text.replace(/\d/g, "0")).width;
   };
 }

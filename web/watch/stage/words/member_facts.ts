@@ -1,4 +1,4 @@
-// What the stage says about one member: its role, its vote and its notes.
+// What the stage shows for one member: its role, its vote and its notes.
 
 import { castVoteOf } from "#core/cluster/frame/cast_votes.ts";
 import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
@@ -43,7 +43,7 @@ export function voteOf(frame: ClusterFrame, member: HostedMember, text: Strings[
   return [text.because(text.votes.refused(name), reason), text.because(text.labels.no, reason)];
 }
 
-/** Null if the voter gives no reason. */
+/** Null if the reply has no reason. */
 export function reasonText(reason: VoteReason | null, { refusals }: Strings["stage"]): string | null {
   return reason === null || reason.kind === "upToDate" || reason.kind === "other"
     ? null

@@ -1,4 +1,4 @@
-// The words about one member, apart from its name: how each can be written, and where it can stand.
+// The words about one member, apart from its name: their wordings and candidate positions.
 
 import type { Area, LabelSide } from "#web/kit/geometry/ring_layout.ts";
 import { fitLabel } from "#web/kit/geometry/text_fit.ts";
@@ -39,7 +39,7 @@ export class MemberWords {
     this.#measure = measure;
   }
 
-  /** A fault is never left out. It gets shorter, down to an exclamation mark. */
+  /** A fault is never omitted. It is shortened, down to an exclamation mark. */
   faults({ faults = [], faultCount = "!" }: MemberFacts): Wish {
     const { ground } = this.#board;
     const signsOf = (texts: readonly string[], fontSize: number) =>
@@ -64,7 +64,7 @@ export class MemberWords {
     const inLabel = (size: Size) => [...this.#afterName(size), ...this.#stacked(size)];
     const options = blocks.map((block) => ({ block, spots: inLabel }));
     if (standing === "follower") return this.#wish("follower", options);
-    // The disc's badge shows the role too. Only a leader's is worth a line across the stage.
+    // The disc's badge shows the role too, so only the leader's role may use a line across the stage.
     const elsewhere = standing === "leader" ? this.#near : this.#close;
     return this.#wish(standing === "leader" ? "leader" : "role", [
       ...options,
@@ -128,7 +128,7 @@ export class MemberWords {
     const { ground } = this.#board;
     const place = ground.layout.places[this.#index]!;
     const options = blocks.map((block) => ({ block, spots: this.#passing }));
-    // In a crowd, a longer line is better than no request.
+    // On a crowded stage, allow a longer line rather than omit the request.
     const farther = () => anywhere(place, ground, false);
     return {
       ...this.#wish("request", [...options, { block: blocks.at(-1)!, spots: farther }]),
@@ -136,7 +136,7 @@ export class MemberWords {
     };
   }
 
-  /** One wish for each wording: a message's reason is worth more than a "follower". */
+  /** One `Wish` for each wording, because a message's reason ranks above a "follower". */
   message({ kind, wordings }: MessageFacts): Wish[] {
     const key = `message ${this.#index} ${wordings[0]}`;
     return wordings.map((text) => {
@@ -168,7 +168,7 @@ export class MemberWords {
     );
   }
 
-  /** The member's name, and the words that stand with it. */
+  /** The member's name, and the words placed with it. */
   get #label(): readonly Area[] {
     const own = this.#board.words.filter(({ member, kind }) =>
       member === this.#index && LABEL_KINDS.includes(kind)
@@ -183,7 +183,7 @@ export class MemberWords {
     return boxes;
   }
 
-  /** The side of the disc on which the name has found its place. */
+  /** The side of the disc on which the name was placed. */
   #sideOf(name: Area): LabelSide {
     const { places, discRadius } = this.#board.ground.layout;
     const { x, y } = places[this.#index]!;
@@ -218,7 +218,7 @@ export class MemberWords {
     return inTurn(hasRoomBelow ? [() => below(label, size), around] : [around], size);
   };
 
-  /** Words that come and go stand apart from the label, unless a site has room only there. */
+  /** Transient words are placed apart from the label, unless a site has space only there. */
   readonly #passing: Spots = (size) =>
     inTurn(this.#board.ground.sites ? [this.#apart, this.#stacked] : [this.#apart], size);
 

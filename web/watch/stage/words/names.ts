@@ -1,4 +1,4 @@
-// Places the members' names. They depend on nothing but the ground, so they never move while a run plays.
+// Places the members' names. They depend only on the `Ground`, so they never move while a run plays.
 
 import { LABEL_REACH, type LabelSide } from "#web/kit/geometry/ring_layout.ts";
 import { fitLabel } from "#web/kit/geometry/text_fit.ts";
@@ -10,14 +10,14 @@ import { anywhere, apartFrom, closeTo, outside } from "./spots.ts";
 import type { Ground, MeasureText, MemberFacts } from "./word.ts";
 
 const ANGLES: Readonly<Record<LabelSide, number>> = { right: 0, below: 90, left: 180, above: -90 };
-/** The lengths to which names are cut, in Latin letters, until all of them fit. */
+/** The lengths to which names are truncated, in Latin letters, until all of them fit. */
 const NAME_LENGTHS = [28, 18, 12, 9, 6];
 /** Pixels, in the font of a name. No name takes more than half of the stage's width. */
 const LETTER_WIDTH = 8.5;
 /** The width of a usual role, in font sizes. */
 const ROLE_WIDTH = 4.2;
 
-/** One way to write all names. They get shorter together, so that none takes another's room. */
+/** One way to write all names. They are shortened together, so that none crowds out another. */
 interface Attempt {
   readonly texts: readonly string[];
   readonly fontSize: number;
@@ -26,7 +26,7 @@ interface Attempt {
   readonly reach: "home" | "close" | "apart" | "anywhere";
 }
 
-/** @returns whether a name above or below its disc has room for a role on its line. */
+/** @returns whether a name above or below its disc has space for a role on its line. */
 export function placeNames(board: Board, members: readonly MemberFacts[], measure: MeasureText): boolean {
   const before = board.words;
   for (const attempt of attemptsFor(members.map(({ name }) => name), board.ground)) {
@@ -44,7 +44,7 @@ export function placeNames(board: Board, members: readonly MemberFacts[], measur
   return false;
 }
 
-/** A shorter name in its usual place is better than a long one elsewhere, where it could be another's. */
+/** Prefer a shorter name in its usual position to a long one elsewhere, where it could be mistaken for another's. */
 function* attemptsFor(names: readonly string[], { form, width }: Ground): Iterable<Attempt> {
   const sizes = FONT_SIZES[form];
   const lengths = NAME_LENGTHS.filter((length, at) => length * LETTER_WIDTH <= width / 2 || at > 1);
@@ -63,7 +63,7 @@ function* attemptsFor(names: readonly string[], { form, width }: Ground): Iterab
   yield { ...small, texts: shortNames(names, 3), reach: "anywhere" };
 }
 
-/** Cuts names to a length, and keeps the part that tells them apart: "etcd…-1a", "…3". */
+/** Truncates names to a length, and keeps the part that distinguishes them: "etcd…-1a", "…3". */
 export function shortNames(names: readonly string[], length: number): readonly string[] {
   const cutAll = (cut: (letters: readonly string[]) => string) =>
     names.map((name) => fitLabel(name, length) === name ? name : cut([...name]));
@@ -108,7 +108,7 @@ function nameWish(
   };
 }
 
-/** The places that the layout has left for a name. */
+/** The positions that the layout has reserved for a name. */
 function* homesOf(index: number, { layout, form }: Ground, size: Size): Iterable<Spot> {
   const place = layout.places[index]!;
   const belowValue = valuePlace(place, layout).y - place.y + (isSmallDisc(layout) ? 9 : 10.5);
@@ -118,7 +118,7 @@ function* homesOf(index: number, { layout, form }: Ground, size: Size): Iterable
     layout.scale;
   for (const radius of place.inSite ? [tight] : [Math.max(beyondWater, tight), tight + 4]) {
     const home = outside(place, { radius, angle: ANGLES[place.labelSide] }, size);
-    // Two names below a ring lean away from each other, if they have to.
+    // Two names below a ring shift away from each other if necessary.
     const away = Math.sign(place.x - layout.centre.x);
     const lean = Math.max(0, size.width / 2 + 6 - Math.abs(home.x - layout.centre.x));
     yield place.inSite ? home : { x: home.x + away * lean, y: home.y };

@@ -32,7 +32,7 @@ export function obstaclesOf(ground: Ground): readonly Obstacle[] {
   ];
 }
 
-/** The places of things that come and go. Other words keep out while they can, so that they need not move. */
+/** Areas reserved for transient items. Other words avoid them if possible, so that they need not move. */
 export function reservedAreas({ layout, form, sites }: Ground): readonly Area[] {
   const isSmall = isSmallDisc(layout);
   const valueSize = { width: isSmall ? 40 : 64, height: isSmall ? 15 : 18 };
@@ -95,7 +95,7 @@ function withinEnds({ from, to, reach }: SiteGround["trunks"][number]): Segment 
   return { from: at(share), to: at(1 - share) };
 }
 
-/** The intro's heading, and the places where its button can stand. */
+/** The intro's heading, and the possible positions of its button. */
 function introAreas({ width, height, layout: { places, discRadius } }: Ground): Area[] {
   const heading = { left: 0, right: Math.min(0.36 * width, 520), top: 0.25 * height, bottom: 0.7 * height };
   const buttons = places.map(({ x, y, labelSide }) =>

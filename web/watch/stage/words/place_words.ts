@@ -1,7 +1,7 @@
-// Chooses the words of the stage, and gives each a place where it covers nothing.
+// Chooses the words of the stage, and places each where it covers nothing.
 //
-// Words that stay are placed before words that come and go, so that the latter never move them. A word that
-// finds no place gets shorter, then takes the place of less important ones (`RANKS`), and otherwise is left out.
+// Persistent words are placed before transient ones, so that the latter never move them. A word that does not fit
+// is shortened, then displaces less important ones (`RANKS`), and otherwise is omitted.
 
 import { Board } from "./board.ts";
 import { clientCaption, clientWord, linkWord, quorumWord, roundTrips, siteTitles } from "./ground_words.ts";
@@ -37,7 +37,7 @@ export function placeWords(facts: StageFacts, ground: Ground, measure: MeasureTe
   for (const link of links) if (link.wall) board.place(linkWord(link, ground, measure));
   if (quorum) board.place(quorumWord(quorum, ground, measure));
 
-  // "follower" says little. It is written for all followers or for none, and never instead of another role.
+  // "follower" adds little. It is shown for all followers or for none, and never instead of another role.
   const withoutFollowers = board.words;
   if (unusualRoles.includes(null) || placeRoles("follower").includes(null)) board.words = withoutFollowers;
   for (const { member, words } of members) {

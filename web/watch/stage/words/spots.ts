@@ -1,4 +1,4 @@
-// The places that a word may take, each list with the best first.
+// The candidate positions of a word, each list in order of preference.
 
 import { type Point, pointAt } from "#web/kit/geometry/angles.ts";
 import type { Area, LabelSide, RingLayout } from "#web/kit/geometry/ring_layout.ts";
@@ -9,12 +9,12 @@ import type { Ground } from "./word.ts";
 
 /** Degrees away from the preferred direction. */
 const TURNS = [0, 20, -20, 40, -40, 60, -60, 80, -80, 100, -100, 125, -125, 150, -150, 180];
-/** Pixels beyond a member's rings: for a word that is plainly its own, and for one with a line to it. */
+/** Pixels beyond a member's rings: for an adjacent word, and for one with a line to the member. */
 const CLOSE_GAPS = [3, 12];
 const APART_GAPS = [14, 28, 46, 68, 96];
 /** A word without a line is this many pixels closer to its member than to any other. */
 const CLOSER_BY = 6;
-/** Pixels between the places of a search of the whole stage. */
+/** Pixels between candidate positions in a search of the whole stage. */
 const SEARCH_STEP = 5;
 
 /** The middle of a box that touches the circle of this radius from outside, in this direction. */
@@ -63,7 +63,7 @@ function* around(
   }
 }
 
-/** Below a label, with a line to its foot. In a site, that is the only way out for a member between others. */
+/** Below a label, with a line to its bottom edge. In a site, a member between others has no other free direction. */
 export function* below(label: readonly Area[], size: Size): Iterable<Spot> {
   const last = label.reduce((lowest, box) => box.bottom > lowest.bottom ? box : lowest);
   const leadFrom = { x: middleOf(last).x, y: last.bottom + 1 };
@@ -89,7 +89,7 @@ export function* stackedOn(
     const flushLeft = Math.min(...row.map((box) => box.left)) + size.width / 2;
     const flushRight = Math.max(...row.map((box) => box.right)) - size.width / 2;
     const centred = (flushLeft + flushRight) / 2;
-    // A label above or below its disc is centred on the disc, unless its name has had to move aside.
+    // A label above or below its disc is centred on the disc, unless its name was shifted aside.
     const isOverName = Math.abs(middleX - centred) < (size.width + row[0]!.right - row[0]!.left) / 2;
     const best = side === "left" ? flushRight : side === "right" ? flushLeft : isOverName ? middleX : centred;
     for (const x of new Set([best, centred, flushLeft, flushRight])) yield { x, y };
@@ -113,7 +113,7 @@ export function* alongside(
   }
 }
 
-/** Every place on the stage, in circles around a point. Their distance grows with their radius. */
+/** Every position on the stage, in circles around a point. Their spacing grows with their radius. */
 export function* anywhere(subject: Point, { width, height }: Ground, isLastResort = true): Iterable<Spot> {
   const stepAt = (radius: number) => Math.max(SEARCH_STEP, radius / 12);
   for (let radius = SEARCH_STEP; radius < Math.max(width, height); radius += stepAt(radius)) {

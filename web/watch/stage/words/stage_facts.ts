@@ -1,4 +1,4 @@
-// Reads from a frame what the stage has to say.
+// Extracts from a frame the facts that the stage shows.
 
 import type { ClusterFrame, Flight } from "#core/cluster/frame/frame.ts";
 import { drawnRole, isRemoved } from "#core/cluster/frame/reading.ts";

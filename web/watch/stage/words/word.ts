@@ -1,4 +1,4 @@
-// What the stage has to say, and the words that it draws for that. All texts are already translated.
+// The facts that the stage shows, and the words that it draws for them. All texts are already translated.
 
 import type { OperationOutcome } from "#core/cluster/verification/history.ts";
 import type { Area, RingLayout, StageForm } from "#web/kit/geometry/ring_layout.ts";
@@ -56,7 +56,7 @@ export interface ClientFacts {
   readonly caption: string;
 }
 
-/** Equal messages from one sender. */
+/** Identical messages from one sender. */
 export interface MessageFacts {
   readonly sender: number;
   readonly kind: string;
@@ -87,8 +87,8 @@ export interface SiteGround {
 }
 
 /**
- * The rank of each kind of word. A word that finds no free place may take that of words with a higher number,
- * which are then left out.
+ * The rank of each kind of word. A word with no free position may displace words with a higher number,
+ * which are then omitted.
  */
 export const RANKS = {
   name: 0,
@@ -122,7 +122,7 @@ export interface Line {
 /** The width of a text in pixels. */
 export type MeasureText = (text: string, font: { readonly size: number; readonly isBold: boolean }) => number;
 
-/** Lines of text, one above the other, and the room that they take with their frame. */
+/** Stacked lines of text, and their size including the frame. */
 export interface Block extends Size {
   readonly lines: readonly (Line & Size)[];
 }
@@ -134,7 +134,7 @@ export interface Word {
   readonly member: number | null;
   readonly box: Area;
   readonly lines: Block["lines"];
-  /** Ties a word that stands apart to its subject. */
+  /** Connects a distant word to its subject. */
   readonly lead: Segment | null;
   /** A request's outcome, a message's kind, a whole value, or "removed" for a name. */
   readonly detail: string | null;
