@@ -126,7 +126,7 @@ const JOURNEYS: Readonly<Record<string, (visitor: Visitor) => Promise<void>>> = 
     await visitor.go("#/lab");
     await visitor.type(".editor input", "2+2+1");
     await visitor.click('[data-table] [data-loss="site:C"]');
-    await visitor.see("[data-outcome=continue]", "Site C fails");
+    await visitor.see("[data-outcome=continue]", "Zone C fails");
   },
 
   async "a recording from another engine tells its story"(visitor) {
