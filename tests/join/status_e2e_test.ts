@@ -4,14 +4,15 @@ import assert from "node:assert/strict";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
 import { etcdctl } from "../support/etcdctl.ts";
 import { baseMemberFlags, type Bench, LINUX, toolTest } from "../support/tools.ts";
+import { Authority } from "../tcp/credentials/certificates.ts";
 import { privateCases } from "./private_cases.ts";
 import { put, Terminal } from "./terminal.ts";
 
 const PORTS = [[2379, 12380], [22379, 22380], [32379, 32380]] as const;
 const LIST = PORTS.map(([, port], at) => `infra${at + 1}=http://127.0.0.1:${port}`).join();
 
-async function run(bench: Bench, words: string): Promise<string> {
-  return (await new Terminal(bench, `flotilla cluster run ${words}`).ended).text;
+async function run(bench: Bench, words: string, env = {}): Promise<string> {
+  return (await new Terminal(bench, `flotilla cluster run ${words}`, undefined, env).ended).text;
 }
 
 function tutorialFlags(bench: Bench): string[][] {
@@ -56,4 +57,19 @@ await privateCases(import.meta, {
     assert.match(await run(bench, "status --user root:secret"), /default +running\nThe leader is default/);
     assert.match(await run(bench, "isolate default"), /auth disable/);
   },
-}, (name, run) => toolTest([LINUX, "ip", "script", "node", "etcd", "etcdctl"], name, run));
+
+  async "the status follows ETCDCTL_ENDPOINTS over TLS, or says why it cannot"(bench) {
+    const authority = await Authority.create(bench.root, "ca");
+    const { cert, key } = await authority.sign("member");
+    const url = "https://127.0.0.1:4379";
+    await bench.member([
+      ...["--name", "secure", "--data-dir", `${bench.root}/data`, "--cert-file", cert, "--key-file", key],
+      ...["--listen-client-urls", url, "--advertise-client-urls", url],
+    ]).ready();
+    const statusAt = (ETCDCTL_ENDPOINTS, env = {}) => run(bench, "status", { ETCDCTL_ENDPOINTS, ...env });
+
+    assert.match(await statusAt("127.0.0.1:4379,", { ETCDCTL_CACERT: authority.file }), /secure +running/);
+    assert.match(await statusAt(url), /no member answers at ETCDCTL_ENDPOINTS.*ETCDCTL_CACERT/);
+    assert.match(await statusAt("192.168.1.5:2379"), /only to loopback[^]*ctl endpoint status/);
+  },
+}, (name, run) => toolTest([LINUX, "ip", "script", "node", "etcd", "etcdctl", "openssl"], name, run));

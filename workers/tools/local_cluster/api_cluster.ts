@@ -48,7 +48,7 @@ export class ApiCluster {
    * @throws ClusterError if it needs a login.
    */
   static async find(login: Login | null): Promise<ApiCluster | null> {
-    const named = Deno.env.get("ETCDCTL_ENDPOINTS")?.split(",").map((one) => withScheme(one.trim())) ?? [];
+    const named = namedEndpoints();
     const held = membersInFolder().flatMap(({ isRemoved, clientUrls }) => isRemoved ? [] : clientUrls);
     const places = named.length > 0 ? [named] : [held, [...USUAL_CLIENT_URLS, ...TUTORIAL_CLIENT_URLS]];
     for (const urls of places) {
@@ -123,6 +123,27 @@ export class ApiCluster {
     const isUnique = this.#members.filter((one) => one.name === name).length === 1;
     return name !== "" && isUnique ? name : shortId(id);
   }
+}
+
+/** Why no member was found at $ETCDCTL_ENDPOINTS; null if it is not set. */
+export function endpointsError(): ClusterError | null {
+  const urls = namedEndpoints();
+  if (urls.length === 0) return null;
+  if (!urls.some(isLocal)) {
+    return new ClusterError(
+      "this command connects only to loopback, and ETCDCTL_ENDPOINTS names no such address. For those " +
+        `members, run:\n  ${FLOTILLA} ctl endpoint status --cluster`,
+    );
+  }
+  const tlsHint = urls.some((url) => url.startsWith("https:"))
+    ? "; for TLS, check ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY"
+    : "";
+  return new ClusterError(`no member answers at ETCDCTL_ENDPOINTS (${urls.join(", ")})${tlsHint}`);
+}
+
+function namedEndpoints(): string[] {
+  const endpoints = Deno.env.get("ETCDCTL_ENDPOINTS")?.match(/[^\s,]+/g) ?? [];
+  return endpoints.map(withScheme);
 }
 
 function isLocal(url: string): boolean {

@@ -9,7 +9,7 @@ import type { Login } from "../../deno/client/api_client.ts";
 import { exists } from "../../deno/disk/files.ts";
 import { helpOf } from "../../command/flags.js";
 import { type ArgumentsOf, defineCommand, expect, runTool, UsageError } from "../cli/tool.ts";
-import { ApiCluster, TAKES_NO_FAULTS } from "./api_cluster.ts";
+import { ApiCluster, endpointsError, TAKES_NO_FAULTS } from "./api_cluster.ts";
 import { askRunner, CONTROL_PORT, isListening } from "./cluster_control.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { ClusterOperator } from "./cluster_operator.ts";
@@ -249,7 +249,11 @@ async function askHandMembers(
   });
   if (cluster !== null) return await cluster.perform(request, options);
   const others = await ApiCluster.find(options.login ?? null);
-  if (others === null) return null;
+  if (others === null) {
+    const error = isStatus ? endpointsError() : null;
+    if (error !== null) throw error;
+    return null;
+  }
   if (!isStatus) throw new ClusterError(TAKES_NO_FAULTS);
   return await others.statusLines(request.includes("--json"));
 }
