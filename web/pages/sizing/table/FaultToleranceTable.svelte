@@ -165,6 +165,7 @@ thead th {
 }
 .gloss {
   display: block;
+  white-space: nowrap;
 }
 thead :is(.quorum, .tolerated) {
   white-space: nowrap;
@@ -266,6 +267,20 @@ summary {
 @container table (min-width: 900px) {
   table {
     --mark: 18px;
+  }
+}
+/* As wide as a page of text. The verdicts get the room that the other columns can spare. */
+@container table (min-width: 680px) and (max-width: 899.9px) {
+  thead .tolerated {
+    white-space: normal;
+  }
+  .downtime {
+    width: 28%;
+  }
+  .verdict {
+    width: 19%;
+    padding-inline: 0;
+    font-size: var(--t-xs);
   }
 }
 @container table (max-width: 339.9px) {
