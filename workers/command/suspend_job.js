@@ -35,8 +35,11 @@ function suspend() {
   for (; outer?.group === self.group; outer = processes.get(outer.ppid)) ancestors.push(outer);
   // No shell could resume this job, so the system has not stopped any of it.
   if (outer?.terminal !== self.terminal) return;
-  for (const { pid, program } of ancestors) if (program === "deno") Deno.kill(pid, "SIGSTOP");
-  Deno.kill(Deno.pid, "SIGSTOP");
+  const runners = ancestors.filter(({ program }) => program === "deno");
+  const pids = [self, ...runners].map(({ pid }) => pid);
+  // The shell can resume the job as soon as the outermost runner stops, so that one must be the last. Only another
+  // process can go on after it has stopped this one.
+  spawnSync("/bin/sh", ["-c", `kill -STOP ${pids.join(" ")}`]);
 }
 
 let resumedAtMs = -Infinity;
