@@ -1,4 +1,4 @@
-// Under load, the stage draws only a few messages: nobody can follow them all, and each moving mark costs time.
+// Limits the messages drawn under load, to keep the stage readable and its frames on time.
 
 import type { ClusterFrame, Flight } from "#core/cluster/frame/frame.ts";
 
