@@ -73,7 +73,7 @@ if (!has("etcd") || !has("etcdctl")) {
         await page.goto(`${url}#/attach?at=${endpoints[0]}`);
         await page.getByRole("button", { name: "Connect", exact: true }).click();
 
-        await page.getByRole("alert").getByText("e3 has different data from the majority").waitFor();
+        await page.locator("[data-duty]").getByText("e3 has different data from the majority").waitFor();
         await page.locator("[data-duty=corruptMembers]").getByRole("button").click();
         for (const command of await commandsOf(page, "corruptMembers")) {
           // etcd changes its members only when all have been in touch for five seconds.

@@ -70,7 +70,7 @@ pageTest("another cluster at a member's address is reported once", "blank", asyn
   members.clusterIds.set(3, 8);
   await nextRequests(members);
 
-  assert.equal(await page.getByRole("alert").filter({ hasText: "127.0.0.1:3" }).count(), 1);
+  assert.equal(await page.locator(".notes .warn").filter({ hasText: "127.0.0.1:3" }).count(), 1);
   assert.equal(await page.getByRole("button", { name: /127\.0\.0\.1:3/ }).count(), 0);
 });
 
@@ -133,7 +133,7 @@ pageTest("health and alarms are shown without a request of /health", "blank", as
   await page.getByText("healthy", { exact: true }).first().waitFor();
 
   members.errors = ["memberID:1 alarm:NOSPACE "];
-  const duty = page.getByRole("alert").filter({ hasText: "Writes are rejected: the database is full." });
+  const duty = page.locator("[data-duty]").filter({ hasText: "Writes are rejected: the database is full." });
   await duty.getByRole("button", { name: "Show the steps" }).click();
 
   await page.getByText(/ctl --endpoints=\S+ alarm disarm/).waitFor();

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { openPlayground } from "../support/watch_steps.ts";
+import { alertsOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -32,7 +33,7 @@ browserTest(
     // The cluster lives in the first tab.
     const other = await context.newPage();
     await other.goto(url);
-    await other.getByRole("alert").filter({ hasText: "another tab is running your saved cluster" }).waitFor();
+    await alertsOf(other).filter({ hasText: "another tab is running your saved cluster" }).waitFor();
     await other.evaluate(() => flotilla.speed(1));
     await other.locator("[data-role=leader]").first().waitFor();
 

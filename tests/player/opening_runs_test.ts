@@ -14,6 +14,7 @@ import { pageTest } from "../support/in_process.ts";
 import { assertShown, expect } from "../support/shown.ts";
 import { openPlayground } from "../support/watch_steps.ts";
 import { runThroughFailover } from "./time_steps.ts";
+import { alertsOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -22,7 +23,7 @@ pageTest(
   "site",
   async ({ page, url }) => {
     await openPlayground(page);
-    const notice = page.getByRole("alert");
+    const notice = alertsOf(page);
     const cases: readonly (readonly [string, RegExp])[] = [
       ["#/run?s=zz&n=3", /cannot be opened: its field "s" is missing or invalid/],
       ["#/run?s=1&n=3&j=%%%25", /cannot be opened: a part of it is missing/],
@@ -133,7 +134,7 @@ pageTest("damage to a saved cluster that shows late is not called a violation", 
   await page.evaluate((name) => flotilla.crash(name), damaged.info.name);
   await page.getByRole("button", { name: /^Restart infra/ }).click();
 
-  await page.getByRole("alert").getByText("may be damaged, or Flotilla may have a bug").waitFor();
+  await alertsOf(page).getByText("may be damaged, or Flotilla may have a bug").waitFor();
   await expect(page.locator("[data-violation]")).toHaveCount(0);
   await expect(page.locator("[data-invariants]")).toHaveText(/No invariant is checked/);
 });

@@ -7,6 +7,7 @@ import type { Page } from "playwright-core";
 import { Prng } from "#core/base/prng.ts";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { assertShown } from "../support/shown.ts";
+import { alertsOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -105,7 +106,7 @@ const MOVES: Record<string, (page: Page, prng: Prng, walker: Walker) => Promise<
 
       await page.keyboard.press("u");
 
-      await page.getByRole("alert").getByText("Undone").waitFor();
+      await alertsOf(page).getByText("Undone").waitFor();
       await assertShown(titles, before);
     }
     await step(page, "ArrowRight");

@@ -5,6 +5,7 @@ import { ARCHIVE_COUNT_MAX, keepByTime, lastActionIn } from "#workers/browser/ev
 import { pageTest } from "../support/in_process.ts";
 import { assertShown, expect } from "../support/shown.ts";
 import { makeLeader, openPlayground, openRun } from "../support/watch_steps.ts";
+import { alertsOf } from "../support/page_parts.ts";
 
 const titlesOf = (page) => page.locator("[data-chapter] b").allInnerTexts();
 
@@ -37,7 +38,7 @@ for (const [kind, opens, open] of [["live", "site", openPlayground], ["simulated
       const last = titles.pop();
       await expect(undo).toHaveAttribute("title", `Undo (U): ${last}`);
       await undo.click();
-      await page.getByRole("alert").getByText(`Undone: ${last}`).waitFor();
+      await alertsOf(page).getByText(`Undone: ${last}`).waitFor();
       await assertShown(() => titlesOf(page), titles);
     }
 
@@ -73,7 +74,7 @@ for (const [kind, opens, open] of [["live", "site", openPlayground], ["simulated
       assert.equal(await page.evaluate(() => flotilla.members().length), 3);
 
       await page.keyboard.press("u");
-      await page.getByRole("alert").getByText("Undone: You wrote").waitFor();
+      await alertsOf(page).getByText("Undone: You wrote").waitFor();
       await page.evaluate(() => flotilla.speed(1));
 
       await page.waitForFunction(() => flotilla.members()[3]?.leader === "infra2");
@@ -175,7 +176,7 @@ pageTest("a refusal goes when its cause does", "blank", async ({ page, url }) =>
   await page.getByRole("button", { name: /^Restart/ }).waitFor();
   await page.getByRole("button", { name: "Add infra4" }).click();
   await page.keyboard.press("+");
-  const refusals = page.locator("[role=alertdialog], [role=alert]");
+  const refusals = page.locator("[role=alertdialog], [role=alert], [data-notice]");
   await expect(refusals).toHaveCount(2);
 
   await page.evaluate(() => flotilla.resumeClock());

@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { pageTest } from "../support/in_process.ts";
+import { alertsOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -57,9 +58,9 @@ pageTest(
 
     await page.getByRole("button", { name: "Copy a link" }).click();
 
-    await page.getByRole("alert").filter({ hasText: "Copy the link from the address bar." }).waitFor();
+    await alertsOf(page).filter({ hasText: "Copy the link from the address bar." }).waitFor();
     await page.evaluate(() => (location.hash = "#/moments"));
     await page.getByRole("heading", { level: 1 }).waitFor();
-    await page.getByRole("alert").waitFor({ state: "detached" });
+    await alertsOf(page).waitFor({ state: "detached" });
   },
 );

@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
-// Lets a page test read what the announcer says to a screen reader.
+// Lets a page test read what a screen reader is told: the announcer's sentences, and each heading that gets the
+// focus.
 
 import type { Page } from "playwright-core";
 
@@ -12,6 +13,9 @@ export async function listen(page: Page): Promise<() => Promise<string[]>> {
       heard.push(...added.flatMap(({ textContent }) => textContent!.split("\n")));
     });
     observer.observe(region, { childList: true });
+    document.addEventListener("focusin", ({ target }) => {
+      if (target.matches("h1, h2, legend")) heard.push(target.textContent.replace(/\s+/g, " ").trim());
+    });
     Object.assign(document, { heard });
   });
   return () => page.evaluate(() => [...Reflect.get(document, "heard")]);

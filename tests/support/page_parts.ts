@@ -1,5 +1,5 @@
-// The parts of the playground that talk about the cluster. They repeat each other, and live regions repeat
-// them for screen readers, depending on the leader and on timing. So tests look for a text within one part.
+// The parts of the playground that talk about the cluster. They repeat each other, depending on the leader
+// and on timing. So tests look for a text within one part.
 
 import type { Locator, Page } from "playwright-core";
 
@@ -10,7 +10,8 @@ export const inspectorOf = (page: Page): Locator => page.locator(".inspector");
 export const drawingOf = (page: Page): Locator => page.locator(".stage > svg");
 /** The top bar's whole sentence, without the short form that replaces it on narrow screens. */
 export const quorumOf = (page: Page): Locator => page.locator("header .quorum .words:not([aria-hidden])");
-export const alertWith = (page: Page, text: string): Locator =>
-  page.getByRole("alert").filter({ hasText: text });
+/** The page's notice, and the errors that stand in place of a part. */
+export const alertsOf = (page: Page): Locator => page.locator("[data-notice], [role=alert]");
+export const alertWith = (page: Page, text: string): Locator => alertsOf(page).filter({ hasText: text });
 export const openTab = (page: Page, name: "What happened" | "Keys and members"): Promise<void> =>
   page.getByRole("tab", { name }).click();

@@ -1,6 +1,8 @@
 // Does for in-page navigation what a browser does on a page load: it updates the window title and moves the
 // focus, and thus a screen reader, to the start of the view.
 
+import { inheritsFocus, isFocusMoving } from "#web/kit/focus_keeper.ts";
+
 /** The controls that lead to other views. An open menu keeps the focus. */
 const NAVIGATION = ":is(nav, header) :not([aria-expanded=true])";
 
@@ -14,7 +16,8 @@ export function focusView(): void {
   const start = headingOf() ?? document.querySelector<HTMLElement>("main");
   if (start === null) return;
   start.tabIndex = -1;
-  start.focus({ preventScroll: true });
+  if (isFocusMoving()) inheritsFocus(start);
+  else start.focus({ preventScroll: true });
 }
 
 /** Moves the focus to a new view, unless the visitor or the view has already put it somewhere. */

@@ -29,6 +29,7 @@ import { playSubject, type Subject } from "./subject.ts";
 import Lazy from "../kit/Lazy.svelte";
 import WhatHappened from "../watch/parts/account/WhatHappened.svelte";
 import { isPaletteKey } from "../app/keys.ts";
+import { announced } from "#web/kit/announced.ts";
 
 interface Props {
   readonly session: Session;
@@ -109,7 +110,7 @@ $effect(() => {
   data-embed={error === null ? (begun ? "begun" : "still") : "error"}>
   <section class="words scrolls flex-column size-md align-top gap-8">
     {#if error !== null}
-      <p class="warn" role="alert">{error}</p>
+      <p class="warn" {@attach announced}>{error}</p>
     {:else if session.questions.asked}
       <!-- An answer about the future takes the place of the words, so that the ring stays in sight. -->
       <Lazy

@@ -1,14 +1,15 @@
 <script lang="ts">
 // Hands the announcer a text that is not on the page in these words.
 import { onDestroy, untrack } from "svelte";
-import { enqueue, withdraw } from "./announcer.ts";
+import { enqueue, type Topic, withdraw } from "./announcer.ts";
 
 interface Props {
   readonly text: string;
   /** The first text is not spoken. */
   readonly onlyChanges?: boolean;
+  readonly topic?: Topic;
 }
-let { text, onlyChanges = false }: Props = $props();
+let { text, onlyChanges = false, topic = "news" }: Props = $props();
 
 let known = untrack(() => (onlyChanges ? text : ""));
 
@@ -20,7 +21,7 @@ function speaker(): readonly string[] {
 
 $effect(() => {
   if (text === "") known = "";
-  else if (text !== known) enqueue(speaker);
+  else if (text !== known) enqueue(speaker, topic);
 });
 onDestroy(() => withdraw(speaker));
 </script>

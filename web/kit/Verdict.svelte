@@ -1,5 +1,6 @@
 <script lang="ts">
-// A result in one bold line, with its reason below. Only a final result has a mark.
+// A result in one bold line, with its reason below. Only a final result has a mark. Keep one instance for all
+// results: only a change is spoken.
 import { announcedOnChange } from "./announced.ts";
 
 interface Props {

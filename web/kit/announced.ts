@@ -42,5 +42,5 @@ function wordsOf(node: Node): string {
   const isProse = node instanceof Element && !node.matches("[aria-hidden=true], button, svg, table");
   if (!isProse) return "";
   const words = [...node.childNodes].map(wordsOf).join("");
-  return node.matches("h2, h3, p, li, .action") ? withFullStop(words.trim()) : words;
+  return node.matches("h2, h3, p, li") ? withFullStop(words.trim()) : words;
 }

@@ -1,6 +1,8 @@
 // The page's one voice for screen readers. Speakers queue up, and are asked for their words when their turn
 // comes. So nothing stale is said, and a page or a step that is gone takes its announcements with it.
 
+import { isFocusMoving } from "./focus_keeper.ts";
+
 /** Returns the sentences that are news by now. */
 export type Speaker = () => readonly string[];
 
@@ -11,7 +13,10 @@ const REST_MS = 1_000;
 /** After this, the text is removed, so that it is not found again at the end of the page. */
 const KEEP_MS = 7_000;
 
-const queue = new Set<Speaker>();
+/** A comment, such as a verdict, follows the news that it is about, whichever was drawn first. */
+export type Topic = "news" | "comment";
+
+const queue = new Map<Speaker, Topic>();
 let isScheduled = false;
 let pageRegion: HTMLElement | undefined;
 
@@ -31,8 +36,8 @@ export function addRegion(parent: HTMLElement): HTMLElement {
 }
 
 /** A speaker that is already waiting keeps its place. */
-export function enqueue(speaker: Speaker): void {
-  queue.add(speaker);
+export function enqueue(speaker: Speaker, topic: Topic = "news"): void {
+  queue.set(speaker, topic);
   if (!isScheduled) schedule(SETTLE_MS);
 }
 
@@ -46,7 +51,8 @@ function schedule(delayMs: number): void {
 }
 
 function speak(): void {
-  const speakers = [...queue];
+  if (isFocusMoving()) return schedule(SETTLE_MS);
+  const speakers = [...speakersOn("news"), ...speakersOn("comment")];
   queue.clear();
   isScheduled = false;
   const sentences = speakers.flatMap((speaker) => speaker()).filter((sentence) => sentence !== "");
@@ -59,7 +65,12 @@ function speak(): void {
   schedule(REST_MS);
 }
 
+function speakersOn(topic: Topic): readonly Speaker[] {
+  return [...queue.keys()].filter((speaker) => queue.get(speaker) === topic);
+}
+
 /** A title or a label would otherwise run into the next sentence. */
 export function withFullStop(sentence: string): string {
+  if (/\p{Script=Han}$/u.test(sentence)) return `${sentence}。`;
   return /[\p{L}\d]$/u.test(sentence) ? `${sentence}.` : sentence;
 }

@@ -7,6 +7,8 @@ import { CROWN } from "../kit/geometry/marks.ts";
 import { getPage } from "../app/page.svelte.ts";
 import { boardStrings } from "./board_words.ts";
 import Verdict from "../kit/Verdict.svelte";
+import { withFullStop } from "../kit/announcer.ts";
+import { createVoice } from "../kit/voice.ts";
 
 interface Props {
   readonly change: ListChange;
@@ -19,6 +21,7 @@ interface Props {
 }
 let { change, isShown = false, isInLesson = false, onsolved }: Props = $props();
 const page = getPage();
+const say = createVoice();
 const text = $derived(boardStrings(page.language).lists);
 
 /** The sides of the partition, named after the configuration that each one uses. */
@@ -42,6 +45,7 @@ $effect(() => {
 function split(next: readonly number[]): void {
   chosenLaterSide = next;
   hasClaimedSafe &&= solution === null;
+  say(splitText);
   if (hasTwoLeaders) onsolved?.("two");
 }
 
@@ -54,9 +58,21 @@ function switchSides(member: number): void {
   split(later.includes(member) ? later.filter((one) => one !== member) : [...later, member]);
 }
 
+const splitText = $derived(
+  SIDES.map((side) => {
+    const result = elects(change[side], sides[side]) ? text.leader : text.noLeader;
+    return withFullStop(page.text.about(text.sides[side], result));
+  }).join(" "),
+);
 const hint = $derived.by(() => {
   if (hasClaimedSafe) return text.wrongClaim;
   return isInLesson && page.phone ? "" : text.how;
+});
+const verdict = $derived.by(() => {
+  if (hasTwoLeaders) return { mark: "bad", title: text.both, note: text.bothNote } as const;
+  if (isProvenSafe)
+    return { mark: "good", title: text.none, note: text.noneNote(2 ** members.length) } as const;
+  return { mark: null, title: text.notYet, note: hint };
 });
 </script>
 
@@ -102,9 +118,7 @@ const hint = $derived.by(() => {
   </div>
   {@render count("later")}
   {#if onsolved !== undefined}
-    {#if hasTwoLeaders}<Verdict mark="bad" title={text.both} note={text.bothNote} />
-    {:else if isProvenSafe}<Verdict mark="good" title={text.none} note={text.noneNote(2 ** members.length)} />
-    {:else}<Verdict mark={null} title={text.notYet} note={hint} />{/if}
+    <Verdict {...verdict} />
     {#if !(isInLesson && isShown)}
       <p class="acts touch-targets hstack wrap gap-8">
         <button type="button" class="btn" onclick={claimSafe}>{text.claim}</button>

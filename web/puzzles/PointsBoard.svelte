@@ -61,6 +61,12 @@ const outcome = $derived.by(() => {
   if (conflict !== null) return "none";
   return wrong === undefined ? "fits" : "open";
 });
+const verdict = $derived.by(() => {
+  if (conflict !== null)
+    return { mark: "bad", title: text.none, note: conflictText(history, conflict, text) } as const;
+  if (wrong === undefined) return { mark: "good", title: text.fits, note: text.fitsNote } as const;
+  return { mark: null, title: text.notYet, note: hasClaimed ? text.wrongClaim : misfitText(wrong) };
+});
 </script>
 
 <div data-board={outcome}>
@@ -69,12 +75,7 @@ const outcome = $derived.by(() => {
     {points}
     marked={conflict?.reads ?? []}
     onmove={(at, to) => place(points.with(at, to))} />
-  {#if conflict !== null}<Verdict mark="bad" title={text.none} note={conflictText(history, conflict, text)} />
-  {:else if wrong === undefined}<Verdict mark="good" title={text.fits} note={text.fitsNote} />
-  {:else}<Verdict
-      mark={null}
-      title={text.notYet}
-      note={hasClaimed ? text.wrongClaim : misfitText(wrong)} />{/if}
+  <Verdict {...verdict} />
   {#if !(isInLesson && isShown)}
     <p class="acts touch-targets hstack wrap gap-8 mb-8">
       <button type="button" class="btn" onclick={claim}>{text.claim}</button>

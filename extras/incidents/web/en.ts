@@ -123,6 +123,7 @@ export const incidentsEn = {
   terminal: {
     on: "Terminal on",
     output: "Terminal",
+    moreLines: (count: number) => `And ${count} more ${count === 1 ? "line" : "lines"}.`,
     line: "Command line",
     completion: "Completions",
     greeting:

@@ -106,6 +106,7 @@ export const incidentsZh: IncidentsStrings = {
   terminal: {
     on: "终端位于",
     output: "终端",
+    moreLines: (count) => `还有 ${count} 行。`,
     line: "命令行",
     completion: "这个词可以是",
     greeting:

@@ -35,7 +35,7 @@ pageTest(
     await page.waitForSelector("[data-lesson='08-stale-leader'][data-phase=revealed]");
 
     await page.goto(`${url}#/learn/99`);
-    await page.getByRole("alert").filter({ hasText: learnEn.unknown }).waitFor();
+    await page.getByText(learnEn.unknown).waitFor();
   },
 );
 

@@ -36,7 +36,7 @@ pageTest("an address that leads nowhere says so", "blank", async ({ page, url })
   for (const address of ["#/lab/cheap", "#/learn/tolerance/never", "#/sizes"]) {
     await page.goto(url + address);
 
-    await page.getByRole("alert").getByText(`There is nothing at ${address},`).waitFor();
+    await page.locator("[data-notice]").getByText(`There is nothing at ${address},`).waitFor();
   }
 });
 

@@ -5,6 +5,9 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { browserTest } from "../../support/browser.ts";
 import { assertShown, expect } from "../../support/shown.ts";
+import { openRun } from "../../support/watch_steps.ts";
+
+declare const flotilla;
 
 /** A laptop, at 100% and at 200% zoom. */
 const SIZES = [{ width: 1366, height: 650 }, { width: 683, height: 325 }];
@@ -17,6 +20,7 @@ const PAGES = {
   "learn/tolerance/your-turn": "[data-brief]",
   "lab": "[data-tolerance]",
   "setup": "main pre, main code",
+  "attach": "main form input",
 };
 const STOP_COUNT_MAX = 200;
 
@@ -43,9 +47,10 @@ async function hiddenStops(page: Page, key: string): Promise<readonly string[]> 
   await page.locator("button.skip").focus();
   for (let count = 0; count < STOP_COUNT_MAX; count++) {
     await page.keyboard.press(key);
-    const { name, isVisible, isFirst } = await page.evaluate(describeFocus);
+    const { name, isVisible, isSilent, isFirst } = await page.evaluate(describeFocus);
     if (isFirst && count > 3) return hidden;
     if (!isVisible) hidden.push(name);
+    if (isSilent) hidden.push(`${name} is in a drawing without a role`);
   }
   return [...hidden, "the focus is trapped"];
 }
@@ -65,15 +70,20 @@ async function describeFocus() {
     );
   if (!isSeen()) await new Promise(requestAnimationFrame);
   const name = (focused.ariaLabel ?? control.textContent!).slice(0, 40);
-  return { name, isVisible: isSeen(), isFirst: focused.matches("button.skip") };
+  // Orca takes such a drawing for another document, and says nothing at the Tab into or out of it.
+  const isSilent = focused.closest("svg:not([role=none], [role][aria-label])") !== null;
+  return { name, isVisible: isSeen(), isSilent, isFirst: focused.matches("button.skip") };
 }
 
 browserTest("the intro pauses, and no press drops the focus", "site", async ({ page }) => {
   await page.locator("footer [data-clock=running]").click();
   await page.locator(".paused button").press("Enter");
-  await expect(page.locator(".hero")).toBeFocused();
+  await expect(page.locator(".stage")).toBeFocused();
 
-  await page.getByRole("button", { name: "Skip the intro" }).press("Enter");
+  await page.getByRole("button", { name: "Crash the leader" }).press("Enter");
+  await expect(page.getByRole("button", { name: /^Bring infra\d back/ })).toBeFocused();
+
+  await page.getByRole("button", { name: "Open", exact: true }).press("Enter");
   await expect(page.locator("[data-headline] h2")).toBeFocused();
 
   await page.locator("[data-tool=write]").click();
@@ -86,6 +96,68 @@ browserTest("the intro pauses, and no press drops the focus", "site", async ({ p
 
   await page.setViewportSize({ width: 844, height: 340 });
   await expect(read).toBeInViewport({ ratio: 1 });
+});
+
+browserTest("Skip the intro leads to the headline, in an update of its own", "site", async ({ page }) => {
+  const skip = page.getByRole("button", { name: "Skip the intro" });
+  await page.locator("footer [data-clock]").waitFor();
+  await skip.evaluate((button) =>
+    new MutationObserver((_, observer) => {
+      if (button.isConnected) return;
+      observer.disconnect();
+      setTimeout(() => document.body.dataset.focusedAtRemoval = document.activeElement.localName);
+    }).observe(document.body, { subtree: true, childList: true })
+  );
+
+  await skip.press("Enter");
+
+  await expect(page.locator("[data-headline] h2")).toBeFocused();
+  await expect(page.locator("body")).toHaveAttribute("data-focused-at-removal", "body");
+});
+
+browserTest("a button that disables itself leaves the focus in its group", "blank", async ({ page, url }) => {
+  await openRun(page, url, 8);
+
+  await page.locator("[data-resize=add]").press("Enter");
+
+  await expect(page.locator("[data-resize=add]")).toHaveAttribute("disabled");
+  await expect(page.locator(".stepper")).toBeFocused();
+});
+
+browserTest(
+  "beside the playground, a new step begins with its title in view",
+  "blank",
+  async ({ page, url }) => {
+    await page.setViewportSize(SIZES[1]);
+    await page.goto(`${url}#/learn/meet-the-crew/crash`);
+    await page.locator("button[data-option]").first().click();
+    await page.evaluate(() => flotilla.speed(20));
+    await page.locator("[data-act=next]").waitFor();
+    await page.getByRole("switch").click();
+
+    await page.locator("[data-act=next]").press("Enter");
+
+    await expect(page.getByRole("heading", { name: "The old leader returns" })).toBeInViewport({ ratio: 1 });
+  },
+);
+
+browserTest("at 200% zoom, a puzzle is not squeezed into a strip", "blank", async ({ page, url }) => {
+  await page.setViewportSize(SIZES[1]);
+  await page.goto(`${url}#/learn/linearizable`);
+  await page.waitForSelector(".drawing .track");
+
+  const hiddenHeight = await page.locator(".drawing").evaluate((one) => one.scrollHeight - one.clientHeight);
+
+  assert.equal(hiddenHeight, 0);
+});
+
+browserTest("forced colours keep the chosen rows of Sizing", "blank", async ({ page, url }) => {
+  await page.emulateMedia({ forcedColors: "active" });
+  await page.goto(`${url}#/lab`);
+
+  for (const row of ["[data-tolerance] tr.chosen", "tr.selected"]) {
+    await expect(page.locator(row).first()).toHaveCSS("outline-style", "solid");
+  }
 });
 
 browserTest("a click on its bar moves a point", "blank", async ({ page, url }) => {

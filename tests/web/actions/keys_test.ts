@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { pageTest } from "../../support/in_process.ts";
-import { accountOf, inspectorOf } from "../../support/page_parts.ts";
+import { accountOf, alertsOf, inspectorOf } from "../../support/page_parts.ts";
 import { expect } from "../../support/shown.ts";
 import { openPlayground, openRun, steadyLeader } from "../../support/watch_steps.ts";
 
@@ -65,7 +65,7 @@ pageTest(
     await page.keyboard.press("b");
     await page.locator("[data-role=stopped]").waitFor({ state: "detached" });
     await page.keyboard.press("b");
-    await page.getByRole("alert").filter({ hasText: "Not now: all members are running." }).waitFor();
+    await alertsOf(page).filter({ hasText: "Not now: all members are running." }).waitFor();
     await page.waitForFunction(() => flotilla.leader() !== null);
     await page.keyboard.press("Shift+Digit1");
     await page.keyboard.press("Shift+Digit2");
@@ -79,7 +79,7 @@ pageTest(
     await page.evaluate(() => flotilla.heal());
     await page.waitForFunction(() => flotilla.cuts().length === 0);
     await page.keyboard.press("h");
-    await page.getByRole("alert").filter({ hasText: "Not now: no link is cut." }).waitFor();
+    await alertsOf(page).filter({ hasText: "Not now: no link is cut." }).waitFor();
 
     await page.keyboard.press("?");
     const sheet = page.getByRole("dialog", { name: "Shortcuts" });

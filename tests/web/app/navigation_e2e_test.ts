@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
 import { committed, onScreen, PAGES, scriptNamed, turnBack } from "./slow_pages.ts";
+import { alertsOf } from "../../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -77,7 +78,7 @@ browserTest(
     for (const [name, open, opened] of cases) {
       blocked = scriptNamed(name);
       await open();
-      await page.getByRole("alert").getByRole("button", { name: "Reload the page" }).waitFor();
+      await alertsOf(page).getByRole("button", { name: "Reload the page" }).waitFor();
       assert.ok((await onScreen(page)).hasTopBar);
       blocked = null;
       await page.getByRole("button", { name: "Try again" }).click();
@@ -88,7 +89,7 @@ browserTest(
     await page.keyboard.press("Escape");
     blocked = /./;
     await page.goto(`${url}#/learn/two-sites/even`);
-    await page.getByRole("alert").waitFor();
+    await alertsOf(page).waitFor();
     blocked = null;
     await page.getByRole("button", { name: "Try again" }).click();
     await page.locator("[data-member=infra4]").first().waitFor();

@@ -41,7 +41,7 @@ browserTest("the site opens from its copy without its server, below any folder",
     // A part that the first visit never loaded.
     await page.goto(`${server.url}?lang=zh#/setup`);
     await page.locator("main").first().waitFor();
-    assert.equal(await page.locator("[role=alert]").count(), 0);
+    assert.equal(await page.locator("[role=alert], [data-notice]").count(), 0);
     // A plain page, with a figure that needs its worker.
     await page.goto(`${server.url}zh/sizing/?from=a-link`);
     await page.locator("[data-figure=lead]").getByRole("button", { name: "A" }).click();

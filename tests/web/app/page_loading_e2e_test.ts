@@ -6,6 +6,7 @@ import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { showAllControls } from "../../lessons/page_steps.ts";
 import { browserTest } from "../../support/browser.ts";
 import { expect } from "../../support/shown.ts";
+import { alertsOf } from "../../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -38,7 +39,7 @@ browserTest("pages of text open in a browser that cannot hold a cluster", "blank
 
   await page.evaluate(() => location.hash = "#/");
 
-  await page.getByRole("alert").filter({ hasText: "has no BroadcastChannel" }).waitFor();
+  await alertsOf(page).filter({ hasText: "has no BroadcastChannel" }).waitFor();
 });
 
 browserTest("a menu that is opened while a view appears stays open", "blank", async ({ page, url }) => {

@@ -7,7 +7,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
 import { LIVE_SPEED, openPlayground, openRun, waitForAllMembers } from "../../support/watch_steps.ts";
-import { alertWith } from "../../support/page_parts.ts";
+import { alertsOf, alertWith } from "../../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -114,7 +114,7 @@ browserTest(
 
     await alertWith(second, "cannot be opened").getByRole("button").click();
     await alertWith(second, "another tab").getByRole("button").click();
-    await second.getByRole("alert").waitFor({ state: "detached" });
+    await alertsOf(second).waitFor({ state: "detached" });
   },
 );
 

@@ -48,7 +48,7 @@ export function visibleFaults(): string[] {
     ? document.querySelector("[data-violation]")
     : null;
   // An exception in an action is caught, and ends up in a notice.
-  const exception = [...document.querySelectorAll("[role=alert]")].find(({ textContent }) =>
+  const exception = [...document.querySelectorAll("[role=alert], [data-notice]")].find(({ textContent }) =>
     /is not a function|Cannot (read|set|destructure)|not iterable|no member [0-9a-f]{16}/.test(textContent!)
   );
   return [

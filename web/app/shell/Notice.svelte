@@ -3,14 +3,21 @@
 // another page.
 import IconButton from "#web/kit/IconButton.svelte";
 import { getPage } from "../page.svelte.ts";
+import { createVoice } from "#web/kit/voice.ts";
 
 /** `fixed` anchors the notice to the bottom of the window instead of its container. */
 let { fixed = false }: { readonly fixed?: boolean } = $props();
 const page = getPage();
+const say = createVoice();
+
+// An equal notice is a new one, after another press.
+$effect(() => {
+  if (page.notice) say(page.notice());
+});
 </script>
 
 {#if page.notice}
-  <div class="notice float hstack gap-8" class:fixed role="alert">
+  <div class="notice float hstack gap-8" class:fixed data-notice>
     <span>{page.notice()}</span>
     {#if page.notice.reloadLabel}
       <button type="button" class="btn sm no-shrink" onclick={() => location.reload()}>

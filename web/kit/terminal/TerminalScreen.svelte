@@ -4,6 +4,7 @@ import { shortcutKey } from "../shortcuts.ts";
 import type { Snippet } from "svelte";
 import type { LineInput } from "./line_input.svelte.ts";
 import Completion from "./Completion.svelte";
+import { announcedOutput } from "./announced_output.ts";
 
 interface Props {
   terminal: LineInput & {
@@ -18,7 +19,12 @@ interface Props {
   row: Snippet<[Line]>;
   /** Renders the prompt. */
   prompt: Snippet;
-  text: { readonly output: string; readonly line: string; readonly completion: string };
+  text: {
+    readonly output: string;
+    readonly line: string;
+    readonly completion: string;
+    readonly moreLines: (count: number) => string;
+  };
   /** Looks for completions at Tab. */
   oncomplete: () => void;
   /** Called on Escape to move the focus away. If absent, the page handles Escape. */
@@ -87,8 +93,10 @@ function paste(event: ClipboardEvent): void {
 <div
   class="screen mono overflows"
   role="log"
+  aria-live="off"
   aria-label={text.output}
   bind:this={screen}
+  {@attach announcedOutput((count) => text.moreLines(count))}
   onscroll={(event) =>
     (followed =
       event.currentTarget.scrollTop + event.currentTarget.clientHeight >=

@@ -20,6 +20,7 @@ import { momentsZh } from "./zh.ts";
 import MomentCard from "./MomentCard.svelte";
 import { MOMENT_GROUPS } from "./groups.ts";
 import { getPage } from "#web/app/page.svelte.ts";
+import { announced } from "#web/kit/announced.ts";
 
 let { unknown, isOpening = false }: { readonly unknown?: string; readonly isOpening?: boolean } = $props();
 const page = getPage();
@@ -29,7 +30,7 @@ const text: MomentsStrings = $derived(page.language === "zh" ? momentsZh : momen
 <div class="page-layout">
   <main class="page-main">
     {#if isOpening}
-      <p class="wait sub" role="status">{text.opening}</p>
+      <p class="wait sub" {@attach announced}>{text.opening}</p>
     {:else}
       <h1 class="page-title">{text.title}</h1>
       <p class="lede">{text.lede}</p>

@@ -12,6 +12,7 @@ import type { GalleryStrings } from "./en.ts";
 import { visitorsGuesses } from "./guesses.svelte.ts";
 import RuleCode from "./RuleCode.svelte";
 import { GUESSES, RULE_FACTS } from "./rule_facts.ts";
+import { announced } from "#web/kit/announced.ts";
 
 interface Props {
   readonly rule: BrokenRule;
@@ -78,7 +79,7 @@ function run(): void {
     {/each}
   </fieldset>
   {#if guess !== null}
-    <p class="verdict" role="status" data-right={guess.said === facts.right}>
+    <p class="verdict" {@attach announced} data-right={guess.said === facts.right}>
       <b>{text.verdict(GUESSES[guess.said]!, GUESSES[facts.right]!, guess.said === facts.right)}</b>
       {words.outcome}
     </p>

@@ -8,6 +8,7 @@ import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
 import type { LessonSession } from "./lesson_session.svelte.ts";
 import { takesFocus } from "./takes_focus.ts";
+import { announced } from "#web/kit/announced.ts";
 
 let { lessonSession, text }: { readonly lessonSession: LessonSession; readonly text: LearnStrings } =
   $props();
@@ -48,7 +49,9 @@ const { step, goal, reachedCount, hasStrayed } = $derived(lessonSession.view);
       </button>
     {/if}
     {#if !lessonSession.awaitsHint}
-      {#if hint.length > 0 && reachedCount === 0}<p class="sub text-sm"><InlineText text={hint} /></p>
+      {#if hint.length > 0 && reachedCount === 0}<p class="sub text-sm" {@attach announced}>
+          <InlineText text={hint} />
+        </p>
       {:else if step.goals.length > 1}<p class="muted text-sm">
           {text.progress(reachedCount + 1, step.goals.length)}
         </p>{/if}

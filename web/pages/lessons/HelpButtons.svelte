@@ -3,7 +3,8 @@
 import type { Snippet } from "svelte";
 import type { LearnStrings } from "./en.ts";
 import { takesFocus } from "./takes_focus.ts";
-import { announcedOnChange } from "#web/kit/announced.ts";
+import Spoken from "#web/kit/Spoken.svelte";
+import { createVoice } from "#web/kit/voice.ts";
 
 interface Props {
   /** Null until the reader asks for it. */
@@ -21,9 +22,16 @@ interface Props {
   readonly children: Snippet;
 }
 let { hint, canUndo, canReset, isStuck = false, onundo, onreset, onhelp, text, children }: Props = $props();
+const say = createVoice();
+
+function undo(): void {
+  if (canUndo) say(text.moves.undone);
+  onundo();
+}
 </script>
 
-<p class="hint sub" {@attach announcedOnChange} data-hint>{hint}</p>
+<p class="hint sub" data-hint>{hint}</p>
+<Spoken text={hint ?? ""} topic="comment" />
 <div class="hstack wrap">
   <button
     type="button"
@@ -31,7 +39,7 @@ let { hint, canUndo, canReset, isStuck = false, onundo, onreset, onhelp, text, c
     class:bold={isStuck}
     data-act="undo"
     aria-disabled={!canUndo}
-    onclick={onundo}
+    onclick={undo}
     {@attach isStuck && takesFocus}>
     {text.moves.undo}
   </button>

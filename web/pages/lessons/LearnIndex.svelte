@@ -9,6 +9,7 @@ import LessonList from "./LessonList.svelte";
 import type { CourseProgress } from "./progress.svelte.ts";
 import { metTerms } from "./word_map.ts";
 import WordMap from "./WordMap.svelte";
+import { announced } from "#web/kit/announced.ts";
 
 interface Props {
   readonly course: { readonly glossary: readonly GlossaryTerm[]; readonly lessons: readonly Lesson[] };
@@ -44,7 +45,7 @@ const save = () => saveFile("flotilla-progress.json", "application/json", progre
   <main class="page-main reading">
     <h1 class="page-title balanced">{text.title}</h1>
     <p class="lede">{text.lede}</p>
-    {#if unknown}<p class="warn mt-12" role="alert">{text.unknown}</p>{/if}
+    {#if unknown}<p class="warn mt-12" {@attach announced}>{text.unknown}</p>{/if}
     <p class="hstack gap-8 mt-12 mb-12">
       <span class="progress-dots hstack gap-4" aria-hidden="true">
         {#each path as lesson (lesson.slug)}<i class={progress.stateOf(lesson.slug)}></i>{/each}

@@ -44,12 +44,20 @@ function playOn(event: Event): void {
   });
 }
 
+/** Beside the playground, the panel stays scrolled from step to step. */
+function showsTitle(panel: HTMLElement): void {
+  void step;
+  if (isDocked) panel.querySelector("h1")?.scrollIntoView({ block: "nearest" });
+}
+
 /**
- * N triggers "Show me", unless the reader is viewing history. Enter on the heading focuses the next control.
+ * N triggers "Show me", unless the reader is viewing history. Enter on the text focuses the next control.
  */
 function onkeydown(event: KeyboardEvent): void {
   if (event.defaultPrevented) return;
-  if (event.key === "Enter" && event.target instanceof Element && event.target.matches("[data-lesson] h1")) {
+  const isOnText =
+    event.target instanceof Element && event.target.matches("[data-lesson] :is(h1, legend, .story)");
+  if (event.key === "Enter" && isOnText) {
     event.preventDefault();
     document.querySelector<HTMLElement>("[data-prediction] :enabled, .btn.primary.big, [data-move]")?.focus();
   } else if (
@@ -68,6 +76,7 @@ function onkeydown(event: KeyboardEvent): void {
 <section
   class="lesson flex-column can-shrink on-panel"
   class:docked={isDocked}
+  {@attach showsTitle}
   aria-label={title}
   data-lesson={lesson.slug}
   data-phase={view.phase}

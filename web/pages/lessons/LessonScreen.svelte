@@ -226,6 +226,12 @@ main {
     font-size: var(--t-sm);
   }
 }
+/* At 200% zoom, the text would squeeze the picture into a strip. The page scrolls instead. */
+@media (min-width: 560px) and (max-width: 799.9px) and (max-height: 619.9px) {
+  .figure {
+    flex: none;
+  }
+}
 /* The explanation needs the room. "All controls" still has the account. */
 @media (max-width: 799.9px) and (max-height: 819.9px) {
   .crowded {

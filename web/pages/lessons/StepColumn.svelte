@@ -6,6 +6,7 @@ const [SHUFFLE_SEED = 0] = crypto.getRandomValues(new Uint32Array(1));
 <script lang="ts">
 // A step's text, question and buttons. Only the text scrolls, so the question and the next action stay
 // visible.
+import { untrack } from "svelte";
 import {
   isValidAnswer,
   type LessonStep,
@@ -50,10 +51,15 @@ const open = $derived(predictions.find(({ id }) => view.said[id] === undefined))
 let draft: PredictionAnswer = $derived(open?.kind === "order" ? open.options : []);
 /** The reader has to find the action, so no button takes the focus. */
 const isExercise = $derived(step.moves !== null || words.hint.length > 0);
+const isSearching = $derived(isExercise && phase === "running");
+const isFirstQuestion = $derived(open !== undefined && open === predictions[0]);
+const isTitleFocused = $derived(isFirstQuestion || (isSearching && predictions.length === 0));
+/** A screen reader says a focused title by itself. */
+const isTitleAnnounced = untrack(() => !isTitleFocused && phase !== "revealed");
 let isIncomplete = $state(false);
 let wantsMore = $state(false);
 const isUnfolded = $derived(wantsMore && phase === "revealed");
-const announcement = $derived(
+const verdict = $derived(
   phase !== "revealed"
     ? ""
     : [
@@ -112,14 +118,17 @@ const isCrowded = $derived(
   class:free={step.moves !== null}
   class:asks={predictions.length > 0}>
   <div class="flex-column grow can-shrink">
-    {#key open?.id}
-      <h1 class="balanced" tabindex="-1" {@attach (open || isExercise) && takesFocus}>
-        {phase === "revealed" ? words.takeaway : words.title}
-      </h1>
-    {/key}
+    <h1 class="balanced" tabindex="-1" {@attach isTitleFocused && takesFocus}>
+      {phase === "revealed" ? words.takeaway : words.title}
+    </h1>
     {#key phase}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <div class="story prose scrolls sub" role="region" tabindex="0" aria-label={text.story}>
+      <div
+        class="story prose scrolls sub"
+        role="region"
+        tabindex="0"
+        aria-label={text.story}
+        {@attach isSearching && !isTitleFocused && takesFocus}>
         <StepStory {lessonSession} {step} {text} {isUnfolded} />
       </div>
     {/key}
@@ -133,6 +142,7 @@ const isCrowded = $derived(
       words={words.predictions[prediction.id]!}
       said={view.said[prediction.id] ?? draft}
       reveal={view.reveals.find((reveal) => reveal.prediction === prediction.id)}
+      isFollowUp={open !== undefined && !isFirstQuestion}
       isBrief={isCrowded || (phase === "revealed" && prediction.options.length > 3)}
       {text}
       onchange={open ? change : null} />
@@ -179,8 +189,8 @@ const isCrowded = $derived(
   </div>
 </form>
 {#if view.attempt && isResultBesidePicture(page)}<MoveResult {lessonSession} {text} />{/if}
-<Spoken text={words.title} />
-<Spoken text={announcement} />
+{#if isTitleAnnounced}<Spoken text={words.title} />{/if}
+<Spoken text={verdict} topic="comment" />
 
 <style>
 /* The story's room is fixed where possible, so that the question does not jump between the three states. */
@@ -292,8 +302,11 @@ form :global(.minor:hover) {
     flex: 1;
   }
 }
-/* At 200% zoom, a bar would leave no room for the moves. */
+/* At 200% zoom, the question would leave no room for the text, and a bar none for the moves. */
 @media (max-height: 619.9px) and (min-width: 560px) {
+  :global(.docked) .room {
+    min-height: 104px;
+  }
   form.free {
     position: static;
   }

@@ -14,6 +14,7 @@ import Evidence from "./Evidence.svelte";
 import type { LessonSession } from "./lesson_session.svelte.ts";
 import OwnCommands from "./OwnCommands.svelte";
 import { announced } from "#web/kit/announced.ts";
+import Spoken from "#web/kit/Spoken.svelte";
 
 interface Props {
   readonly lessonSession: LessonSession;
@@ -96,10 +97,11 @@ const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(
     <Evidence evidence={evidenceForStep(lesson.slug, step.id)} {language} />
   </div>
 {:else if view.phase === "running" && (view.reachedCount > 0 || (step.predictions.length > 0 && lessonSession.canShow))}
-  <p class="ink-text" class:mb-8={now} {@attach announced} data-narration>
-    {#if started}<b class="action">{started}</b>{/if}
+  <p class="ink-text" class:mb-8={now} data-narration>
+    {#if started}<b class="action" {@attach announced}>{started}</b>{/if}
     {now}
   </p>
+  <Spoken text={now} topic="comment" />
   <!-- The label keeps the story from contradicting a picture that has moved on. -->
   {#if now && words.before.length > 0}<p class="small-label">{text.premise}</p>{/if}
   <div class:text-md={now} data-premise><Blocks blocks={words.before} /></div>

@@ -76,6 +76,7 @@ export const learnEn = {
   yoursRight: "you were right",
   answer: "the answer",
   missed: "you missed this",
+  orderPlace: (place: number, count: number) => `It is now step ${place} of ${count}.`,
   orderUp: (what: string) => `Move up: ${what}`,
   orderDown: (what: string) => `Move down: ${what}`,
   number: "A whole number",
@@ -84,7 +85,7 @@ export const learnEn = {
   premise: "How this step began",
   strayed: "You are trying something of your own.",
   tasks: {
-    points: "Drag the points until every read is valid, or decide that no order works.",
+    points: "Move the points until every read is valid, or decide that no order works.",
     lists: "Move members across the partition. Can both sides elect a leader?",
   },
   returned: (members: number, entries: number) =>
@@ -158,7 +159,8 @@ export const learnEn = {
         `${count} servers are running.`,
     stale: (name: string) => `${name} still thinks it is the leader.`,
     stopped: "Writes have stopped.",
-    votes: (count: number, needed: number) => `Only ${count} of the ${needed} votes needed are available.`,
+    votes: (count: number, needed: number) =>
+      `Only ${count} of the ${needed} votes needed ${count === 1 ? "is" : "are"} available.`,
     joint: "They need a majority of both configurations.",
     cutOff: (name: string) => `${name} is a leader without a quorum.`,
     cannotCommit: "It cannot commit.",

@@ -71,6 +71,7 @@ export const learnZh: LearnStrings = {
   yoursRight: "你答对了",
   answer: "正确答案",
   missed: "你漏选了",
+  orderPlace: (place, count) => `现在是第 ${place} 步，共 ${count} 步。`,
   orderUp: (what) => `上移：${what}`,
   orderDown: (what) => `下移：${what}`,
   number: "一个整数",
@@ -79,7 +80,7 @@ export const learnZh: LearnStrings = {
   premise: "这一步的起点",
   strayed: "你在自己动手尝试。",
   tasks: {
-    points: "拖动圆点，让每次读都说得通；或者断定没有这样的顺序。",
+    points: "移动圆点，让每次读都说得通；或者断定没有这样的顺序。",
     lists: "把成员移到分区的另一边。两边能各选出一个领导者吗？",
   },
   returned: (members, entries) => `你的 ${members} 个成员从磁盘读回了 ${entries} 个日志条目。`,

@@ -11,6 +11,7 @@ import Icon from "../../kit/Icon.svelte";
 import { type Drawing, SEARCH_SECONDS } from "./drawing.svelte.ts";
 import SmallPicture from "./SmallPicture.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
+import { announcedOnChange } from "#web/kit/announced.ts";
 
 interface Props {
   drawing: Drawing;
@@ -54,7 +55,8 @@ const changed = $derived(
 <div
   class="verdict section columns mt-16"
   class:searching={drawing.isSearching}
-  aria-live="polite"
+  aria-busy={drawing.isSearching}
+  {@attach announcedOnChange}
   data-verdict={drawing.isSearching ? undefined : verdict?.kind}>
   {#if isEmpty}<p class="sub">{text.empty}</p>
   {:else if drawing.hasFailed}<p>{page.text.nav.notLoaded}</p>

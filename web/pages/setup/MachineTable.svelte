@@ -7,6 +7,7 @@ import type { SetupStrings } from "./en.ts";
 import { FIELD_LENGTH_MAX } from "./form.ts";
 import { getSetup } from "./setup.svelte.ts";
 import WarningBar from "./WarningBar.svelte";
+import { announcedOnChange } from "#web/kit/announced.ts";
 
 let { text, language }: { text: SetupStrings; language: LanguageCode } = $props();
 const setup = getSetup();
@@ -73,7 +74,7 @@ function suggestedFix(warning: SetupWarning): { readonly label: string; take(): 
     {/each}
   </tbody>
 </table>
-<div class="vstack gap-6 mt-2" aria-live="polite">
+<div class="vstack gap-6 mt-2" {@attach announcedOnChange}>
   {#each warnings as warning, at (at)}
     <WarningBar sentence={setupSentence(warning, language)} offer={suggestedFix(warning)} />
   {/each}

@@ -13,6 +13,7 @@ import { CHECK_HASH, offerFiles } from "./files_to_check.ts";
 import { getSetup } from "./setup.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { copyText } from "../../kit/clipboard.ts";
+import { announcedOnChange } from "#web/kit/announced.ts";
 
 let { text, onsaved }: { text: SetupStrings; onsaved: () => void } = $props();
 const setup = getSetup();
@@ -120,7 +121,7 @@ function saveFolder(): void {
     <button type="button" class="btn ghost" onclick={() => copy(page.settings.sharedAddress)}>
       {text.link}
     </button>
-    <span class="small-label" role="status">{statusMessage()}</span>
+    <span class="small-label" {@attach announcedOnChange}>{statusMessage()}</span>
     <span class="grow"></span>
     {#if underlines}<span class="small-label">{text.underlined}</span>{/if}
   </div>

@@ -9,6 +9,7 @@ import type { SizingStrings } from "./en.ts";
 import type { Question } from "./QuestionBar.svelte";
 import { getSizing } from "./sizing.svelte.ts";
 import Spoken from "#web/kit/Spoken.svelte";
+import { withFullStop } from "#web/kit/announcer.ts";
 
 interface Props {
   readonly question: Question;
@@ -23,8 +24,10 @@ const isFirst = $derived(question === "survive");
 const counts = $derived(sizing.description.placement.sites.map(({ voters, learners }) => voters + learners));
 </script>
 
-{#if isFirst}<Spoken text={text.placement(counts)} onlyChanges />{/if}
-<Spoken text={answer.title} onlyChanges />
+<!-- A new placement is followed by what it survives, even if that is the same as before. -->
+<Spoken
+  text={isFirst ? text.answers.sentences([withFullStop(text.placement(counts)), answer.title]) : answer.title}
+  onlyChanges />
 <section class:isFirst data-answer={question} aria-label={text.answers.questions[question]}>
   <p class="question bold muted mb-6">
     {isFirst ? text.placement(counts) : text.answers.questions[question]}

@@ -5,6 +5,7 @@ import { bytesText } from "../../text/bytes.ts";
 import { type SnapshotStrings } from "./en.ts";
 import { KEYS_PER_PAGE, type SnapshotView } from "./snapshot.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
+import { announcedOnChange } from "#web/kit/announced.ts";
 
 let { view, text }: { readonly view: SnapshotView; readonly text: SnapshotStrings } = $props();
 const page = getPage();
@@ -31,7 +32,9 @@ const left = $derived(Math.min(KEYS_PER_PAGE, view.total - view.keys.length));
         value={view.search}
         oninput={(event) => page.act(view.find(event.currentTarget.value))} />
     </label>
-    <span class="sub" role="status" data-found={view.total}>{text.found(view.keys.length, view.total)}</span>
+    <span class="sub" {@attach announcedOnChange} data-found={view.total}>
+      {text.found(view.keys.length, view.total)}
+    </span>
   </div>
   {#if view.total === 0}
     <p class="empty sub">{view.search === "" ? text.noKeys : text.noneFound}</p>

@@ -21,6 +21,7 @@ import SummaryPanel from "./SummaryPanel.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import FileDrop from "../../kit/FileDrop.svelte";
 import { leaderOf } from "#core/cluster/frame/reading.ts";
+import { announcedOnChange } from "#web/kit/announced.ts";
 
 const page = getPage();
 const { clients, operator, ownCluster, stageLock } = getSession();
@@ -56,7 +57,7 @@ async function readOwn(): Promise<void> {
       {#if opened.kind === "open"}<b class="file break-anywhere">{opened.file.name}</b>{/if}
     </div>
 
-    <div role="status">
+    <div {@attach announcedOnChange}>
       {#if opened.kind === "reading"}<p class="wait">{text.reading(opened.file.name)}</p>{/if}
     </div>
     {#if opened.kind === "none"}

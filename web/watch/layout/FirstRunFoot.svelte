@@ -5,17 +5,15 @@ import { afterIntro } from "./after_intro.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import SameCore from "../parts/intro/SameCore.svelte";
 import Transport from "../parts/playback/Transport.svelte";
-import { innerHeight } from "svelte/reactivity/window";
+import { isLowWindow } from "../parts/intro/low_window.ts";
 
 const page = getPage();
 const { display } = getSession();
 const { EventTrack } = $derived(afterIntro.parts);
 const scale = $derived(display.frame.clock.scale);
-/** A phone in landscape needs the height for the button under the ring. */
-const isLow = $derived((innerHeight.current ?? Infinity) < 420);
 </script>
 
-<footer class="foot bottom-bar relative" class:isLow aria-label={page.text.time.label}>
+<footer class="foot bottom-bar relative" class:isLow={isLowWindow()} aria-label={page.text.time.label}>
   <div class="track columns middle gap-8"><Transport hasSteps={false} /><EventTrack /></div>
   <div class="line hstack spread baseline gap-16">
     <SameCore />

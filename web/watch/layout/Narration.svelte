@@ -81,7 +81,8 @@ $effect(() => {
     hasJumped = true;
   }
   previous = moment;
-  enqueue(speaker);
+  // The summary follows what caused the jump, such as "Undone".
+  enqueue(speaker, hasJumped ? "comment" : "news");
 });
 onDestroy(() => withdraw(speaker));
 </script>

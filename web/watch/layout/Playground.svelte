@@ -11,6 +11,7 @@ import Lazy from "#web/kit/Lazy.svelte";
 import StageLayers from "./StageLayers.svelte";
 import { afterIntro } from "./after_intro.svelte.ts";
 import Boundary from "#web/kit/Boundary.svelte";
+import { offerFocus } from "#web/kit/focus_keeper.ts";
 
 let { lesson }: { readonly lesson?: Snippet } = $props();
 const page = getPage();
@@ -27,8 +28,8 @@ $effect(() => {
 
 /** The intro's buttons are gone, and the focus with them. */
 function focusHeadline(): void {
-  if (document.activeElement !== document.body) return;
-  document.querySelector<HTMLElement>("[data-headline] h2")?.focus({ preventScroll: true });
+  const headline = document.querySelector<HTMLElement>("[data-headline] h2");
+  if (headline !== null) offerFocus(headline);
 }
 </script>
 

@@ -10,6 +10,7 @@ export const runsEn = {
   stepBack: "Previous event (Shift: previous notable event)",
   stepOn: "Next event (Shift: next notable event)",
   now: "Now",
+  replaying: "Replaying",
   nowTitle: "Back to the present",
   past: (seconds: string, event: string) => `${seconds} s · ${event}`,
   noChange: "Time passed, and nothing changed.",

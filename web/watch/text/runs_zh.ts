@@ -6,6 +6,7 @@ export const runsZh: typeof runsEn = {
   stepBack: "后退一个事件（Shift：后退到要紧的事件）",
   stepOn: "前进一个事件（Shift：前进到要紧的事件）",
   now: "现在",
+  replaying: "正在回放",
   nowTitle: "回到现在",
   past: (seconds, event) => `${seconds} 秒 · ${event}`,
   noChange: "时间过去了，但没有任何变化。",

@@ -3,6 +3,7 @@
 import { getAttachment } from "./attachment.svelte.ts";
 import type { LoginProblem } from "./login.ts";
 import { getWords } from "../words.svelte.ts";
+import { announced } from "#web/kit/announced.ts";
 
 let { problem }: { problem: LoginProblem } = $props();
 const attachment = getAttachment();
@@ -18,7 +19,7 @@ function submit(event: SubmitEvent): void {
 </script>
 
 <form class="vstack gap-8 items-left full-width" aria-label={text.login.submit} onsubmit={submit}>
-  <div role="alert">
+  <div {@attach announced}>
     <p class="text-md bold">{text.login.title}</p>
     <p class="text-md mt-4 sub">{text.login[problem]}</p>
   </div>

@@ -3,6 +3,7 @@
 import LeaseRing from "#web/kit/LeaseRing.svelte";
 import { getAttachment } from "../connection/attachment.svelte.ts";
 import { getWords } from "../words.svelte.ts";
+import { announced } from "#web/kit/announced.ts";
 
 let { name }: { name: string } = $props();
 const attachment = getAttachment();
@@ -14,7 +15,7 @@ const oneDigit = (value: number) => value.toFixed(1);
 </script>
 
 <section>
-  {#if editor.error}<p class="warn" role="alert">{words.text.refused(name, editor.error)}</p>
+  {#if editor.error}<p class="warn" {@attach announced}>{words.text.refused(name, editor.error)}</p>
   {:else if editor.count === 0}<p class="sub">{text.none}</p>
   {:else if editor.count === null}<p class="sub">{text.notReported}</p>{/if}
   <ul class="plain-list vstack gap-12">

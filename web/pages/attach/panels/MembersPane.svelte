@@ -13,6 +13,7 @@ import { readAddedId } from "../connection/responses.ts";
 import { getWords } from "../words.svelte.ts";
 import CodeText from "#web/kit/CodeText.svelte";
 import Spoken from "#web/kit/Spoken.svelte";
+import { announced } from "#web/kit/announced.ts";
 
 let { name }: { name: string } = $props();
 const attachment = getAttachment();
@@ -178,7 +179,7 @@ const promote = (node: AttachedNode) =>
         <input type="checkbox" bind:checked={asLearner} />
         {text.asLearner}
       </label>
-      {#if additionRisk}<p role="alert"><b>{advice.additionRisk(additionRisk)}</b></p>{/if}
+      {#if additionRisk}<p {@attach announced}><b>{advice.additionRisk(additionRisk)}</b></p>{/if}
     </form>
   {/if}
   <p class="said break-anywhere">

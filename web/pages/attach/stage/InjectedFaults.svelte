@@ -24,6 +24,6 @@ const text = $derived(words.text.local);
 {/each}
 {#if control.isChanging}<p class="sub" {@attach announced}>{text.changing}</p>{/if}
 {#if control.status?.unmanaged.length}<p class="sub">{text.unmanaged(control.status.unmanaged)}</p>{/if}
-{#if control.status === null && !control.isByHand}<p class="warn" role="alert">
+{#if control.status === null && !control.isByHand}<p class="warn" {@attach announced}>
     {words.text.runnerGone}
   </p>{/if}

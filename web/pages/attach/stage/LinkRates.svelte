@@ -46,7 +46,7 @@ const formatRate = ({ perSecond }: Rate) =>
 const figures = $derived(placeRateLabels(links, { layout, formatRate, taken }));
 </script>
 
-<svg class="full-width click-through">
+<svg role="none" class="full-width click-through">
   {#each figures as { rate, x, y, label } (`${rate.from} ${rate.to} ${rate.kind}`)}
     {@const { shape } = markOf(rate.kind)}
     <g transform="translate({x} {y})" data-rate={rate.kind} data-from={rate.from}>

@@ -8,6 +8,7 @@ import SlowDiskNote from "./SlowDiskNote.svelte";
 import { getWords } from "../words.svelte.ts";
 import CodeText from "#web/kit/CodeText.svelte";
 import { getSession } from "#web/watch/state/session.ts";
+import { announced } from "#web/kit/announced.ts";
 
 /** The stage shows an earlier moment. */
 let { isBehind }: { readonly isBehind: boolean } = $props();
@@ -67,7 +68,7 @@ function retry(endpoint: string): void {
 <div class="notes vstack gap-8 items-left no-shrink">
   {#if isBehind}<p class="now small-label bold">{text.present.notes}</p>{/if}
   {#each duties as duty, at (at)}
-    <div class="duty full-width on-panel" role="alert" data-duty={duty.kind}>
+    <div class="duty full-width on-panel" {@attach announced} data-duty={duty.kind}>
       <p class="phrases text-md bold">{text.duties.head(duty)}</p>
       <p class="mb-8 text-sm mt-4 sub">{text.duties.why(duty)}</p>
       <button type="button" class="btn sm" onclick={openDuties}>{text.duties.show}</button>
@@ -77,7 +78,7 @@ function retry(endpoint: string): void {
   {#if control}<InjectedFaults {control} />{/if}
   <SlowDiskNote />
   {#each problems as { endpoint, message, hint } (endpoint)}
-    <p class="warn break-anywhere" role="alert">
+    <p class="warn break-anywhere" {@attach announced}>
       <CodeText text={message} />{#if hint}
         {hint}{/if}
       <button type="button" class="again in-text" onclick={() => retry(endpoint)}>

@@ -63,7 +63,7 @@ const phase = $derived.by(() => {
   <main class="reading page-main" data-exam={phase}>
     {#if exam.hasFailed}
       <h1 class="page-title balanced mt-4">{text.title}</h1>
-      <p class="lede" role="alert">{page.text.nav.notLoaded}</p>
+      <p class="lede" {@attach announced}>{page.text.nav.notLoaded}</p>
       <p class="acts hstack wrap gap-8 mt-20">
         <button type="button" class="btn primary" onclick={() => exam.open(exam.seed)}>
           {page.text.error.again}

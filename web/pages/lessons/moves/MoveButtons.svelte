@@ -8,6 +8,7 @@ import { KEY } from "#core/teaching/lessons/moves/turn_based_cluster.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { RowLayout } from "../picture/row_layout.ts";
 import type { MoveStrings } from "./en.ts";
+import { offerFocus } from "#web/kit/focus_keeper.ts";
 
 interface Props {
   readonly attempt: AttemptState;
@@ -34,11 +35,11 @@ function offersFor(memberName: string): readonly Offer[] {
 
 /** The button that had the focus is gone after "Continue" or "Undo". The member of the latest move gets it back. */
 function regainsFocus(buttons: HTMLElement): void {
-  if (stage !== "open" || document.activeElement !== document.body) return;
+  if (stage !== "open") return;
   const latestMove = turns.findLast(isMove);
   const memberButton = buttons.querySelector<HTMLElement>(`[data-server="${latestMove?.target}"] button`);
   const focusTarget = memberButton ?? buttons.querySelector("button");
-  focusTarget?.focus({ preventScroll: true });
+  if (focusTarget !== null) offerFocus(focusTarget);
 }
 </script>
 

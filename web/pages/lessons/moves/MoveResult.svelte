@@ -6,6 +6,7 @@ import type { LearnStrings } from "../en.ts";
 import type { LessonSession } from "../lesson_session.svelte.ts";
 import { explain } from "./explain.ts";
 import { announcedOnChange } from "#web/kit/announced.ts";
+import Spoken from "#web/kit/Spoken.svelte";
 
 let { lessonSession, text }: { readonly lessonSession: LessonSession; readonly text: LearnStrings } =
   $props();
@@ -23,6 +24,7 @@ const [result, ...reasons] = $derived.by(() => {
 const sentenceSeparator = $derived(page.language === "zh" ? "" : " ");
 </script>
 
+<Spoken text={attempt.report === null ? text.moves.unmoved(position.members.length) : ""} onlyChanges />
 <p class:said={result} class:solved={isSolved} {@attach announcedOnChange} aria-busy={isPlaying} data-caption>
   <b>
     {#if isSolved}<span class="tick" aria-hidden="true">✓</span>{/if}{result}

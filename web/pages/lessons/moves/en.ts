@@ -23,6 +23,8 @@ export const movesEn = {
     mend: () => "Repair the link",
   } as Readonly<Record<Verb, (target: string) => string>>,
   undo: "Undo",
+  undone: "Undone.",
+  unmoved: (size: number) => `The cluster has ${size} members. It is your move.`,
   continue: "Continue",
   concede: "It cannot be done",
   example: "An example, not your own moves",

@@ -20,6 +20,8 @@ export const movesZh: MoveStrings = {
     mend: () => "修复专线",
   },
   undo: "撤销",
+  undone: "已撤销。",
+  unmoved: (size) => `集群有 ${size} 个成员。请开始操作。`,
   continue: "继续",
   concede: "这做不到",
   example: "这是示例，不是你的操作",

@@ -120,7 +120,7 @@ function openSiteMenu(site: string, button: HTMLElement): void {
       style:width="{layout.slotWidth}px">
     </div>
   {/each}
-  <svg class="relative click-through full-width" height={layout.height}>
+  <svg role="none" class="relative click-through full-width" height={layout.height}>
     <RowLinks {frame} {layout} {isolated} text={text.picture} />
     {#each membersWithSites as { member, site } (member.id)}
       <RowMember

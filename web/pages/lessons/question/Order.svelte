@@ -8,6 +8,7 @@ import {
   type PredictionText,
 } from "#core/teaching/lessons/mod.ts";
 import type { LearnStrings } from "../en.ts";
+import { createVoice } from "#web/kit/voice.ts";
 
 interface Props {
   readonly prediction: Prediction;
@@ -18,11 +19,13 @@ interface Props {
   readonly onchange: ((said: PredictionAnswer) => void) | null;
 }
 let { prediction, words, said, isRevealed, text, onchange }: Props = $props();
+const say = createVoice();
 const isRight = $derived(isRevealed && said.join() === prediction.right.join());
 const labelOf = (option: string | number) => plainText(words.options[option]!);
 
 async function swap(from: number, to: number, button: HTMLElement): Promise<void> {
   if (said[to] === undefined) return;
+  say(text.orderPlace(to + 1, said.length));
   onchange?.(said.with(from, said[to]).with(to, said[from]!));
   // An element loses the focus when it moves in the document.
   await tick();

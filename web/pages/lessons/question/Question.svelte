@@ -4,6 +4,7 @@ import { withoutYes } from "#core/teaching/lessons/course/lesson_prose.ts";
 import type { Prediction, PredictionAnswer, PredictionText, Reveal } from "#core/teaching/lessons/mod.ts";
 import InlineText from "#web/kit/prose/InlineText.svelte";
 import type { LearnStrings } from "../en.ts";
+import { takesFocus } from "../takes_focus.ts";
 import NumberField from "./NumberField.svelte";
 import Options from "./Options.svelte";
 import Order from "./Order.svelte";
@@ -15,13 +16,15 @@ interface Props {
   /** The draft, or the prediction once it is made. */
   readonly said: PredictionAnswer;
   readonly reveal: Reveal | undefined;
+  /** It takes the place of an answered question, and the focus. */
+  readonly isFollowUp: boolean;
   /** Leaves out the options that are neither predicted nor right. */
   readonly isBrief: boolean;
   readonly text: LearnStrings;
   /** Null once the prediction is made. */
   readonly onchange: ((said: PredictionAnswer) => void) | null;
 }
-let { prediction, words, said, reveal, isBrief, text, onchange }: Props = $props();
+let { prediction, words, said, reveal, isFollowUp, isBrief, text, onchange }: Props = $props();
 const { id, kind } = $derived(prediction);
 const shared = $derived({ prediction, said, isRevealed: reveal !== undefined, text, onchange });
 /** The reasons for the right answer and for the first mistake. The step's folded part has the others. */
@@ -36,7 +39,9 @@ const isInOption = (key: string) => kind === "choice" || (kind === "ticks" && ke
 {#snippet reason(key: string)}<InlineText text={withoutYes(words.answers[key] ?? [])} plain />{/snippet}
 
 <fieldset data-prediction={id} data-verdict={reveal && id} data-right={reveal?.judgement.right}>
-  <legend class="bold"><InlineText text={words.ask} plain /></legend>
+  <legend class="bold" tabindex="-1" {@attach isFollowUp && takesFocus}>
+    <InlineText text={words.ask} plain />
+  </legend>
   {#if kind === "choice" || kind === "ticks"}<Options {...shared} {words} {isBrief} {reasonKeys} {reason} />
   {:else if kind === "order"}<Order {...shared} {words} />
   {:else}<NumberField {...shared} />{/if}

@@ -31,7 +31,7 @@ const NOTE_WIDTH_MIN = 190;
 const { radius, y, lineHeight, isCompact, boxes } = $derived(layout);
 </script>
 
-<svg class="full-width no-shrink" class:compact={isCompact} height={layout.height}>
+<svg role="none" class="full-width no-shrink" class:compact={isCompact} height={layout.height}>
   {#each groups as { letter, machines, memberCount }, at (at)}
     {@const { left, right, xs } = boxes[at]!}
     {@const runningXs = xs.filter((_, place) => isRunningMember(machines[place]!))}

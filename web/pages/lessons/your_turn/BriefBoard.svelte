@@ -23,6 +23,7 @@ import WriteStrip from "./WriteStrip.svelte";
 import Spoken from "#web/kit/Spoken.svelte";
 import { siteLetter } from "#core/cluster/sites/placement.ts";
 import { sizeOf } from "#core/teaching/sizing/briefs/brief.ts";
+import { moveFocus } from "#web/kit/focus_keeper.ts";
 
 interface Props {
   /** Read once. Use `{#key}` to open another brief. */
@@ -61,7 +62,8 @@ let end: HTMLElement | undefined = $state();
 async function onverdict(attempt: Attempt, judgement: Judgement): Promise<void> {
   saveAttempt(progress, { id, attempt, isSolved: isSolved(judgement) });
   await tick();
-  end?.querySelector("h2")?.focus({ preventScroll: true });
+  const title = end?.querySelector("h2");
+  if (title) moveFocus(title);
   reveal(end);
 }
 
@@ -95,7 +97,8 @@ async function openInWatch({ recording }: Scene): Promise<void> {
 
 <Spoken text={designText} onlyChanges />
 <Spoken text={refusal ? text.refusals[refusal] : scene ? sceneCaption(scene, text) : ""} onlyChanges />
-<Spoken text={verdict ? `${text.titles[verdict.kind]} ${why.replaceAll("`", "")}` : ""} onlyChanges />
+<!-- The verdict's title takes the focus, which says it. -->
+<Spoken text={why.replaceAll("`", "")} topic="comment" onlyChanges />
 <div class="board" data-brief={id.join(" ")} data-judgement={verdict?.kind}>
   <h2 class="task" tabindex="-1" {@attach takesFocus}>
     {text.sites(brief.machines.length)}<br />{text.task}

@@ -8,6 +8,7 @@ import { tick } from "svelte";
 import MemberFace from "../picture/MemberFace.svelte";
 import type { BriefPlay } from "./brief_play.svelte.ts";
 import type { YourTurnStrings } from "./en.ts";
+import { offerFocus } from "#web/kit/focus_keeper.ts";
 
 interface Props {
   readonly brief: Brief;
@@ -62,7 +63,8 @@ async function change(by: 1 | -1): Promise<void> {
   play.change(site, by);
   await tick();
   // The pressed button is gone if it was the site's last member, or its last free machine.
-  if (document.activeElement === document.body) [...box!.querySelectorAll("button")].at(-1)?.focus();
+  const lastButton = [...box!.querySelectorAll("button")].at(-1);
+  if (lastButton) offerFocus(lastButton);
 }
 </script>
 

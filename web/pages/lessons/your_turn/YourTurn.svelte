@@ -13,6 +13,7 @@ import { explanationOf } from "../revise/explanations.ts";
 import { learnZh } from "../zh.ts";
 import { briefIn, FIXED_IDS, hasSolved } from "./attempts.ts";
 import BriefBoard from "./BriefBoard.svelte";
+import { announced } from "#web/kit/announced.ts";
 
 let { lessons, progress }: { readonly lessons: readonly Lesson[]; readonly progress: CourseProgress } =
   $props();
@@ -72,7 +73,7 @@ function otherBrief(present: number): BriefId {
         </nav>
         <p class="text-md sub not-on-phone">{words.lede}</p>
       </div>
-      {#if !asked && (query.has("seed") || query.has("brief"))}<p class="warn mb-12" role="alert">
+      {#if !asked && (query.has("seed") || query.has("brief"))}<p class="warn mb-12" {@attach announced}>
           {words.unknown(PUZZLE_SEEDS.max)}
         </p>{/if}
       {#if progress.error}<p class="warn mb-12">{text.notKept(progress.error.text)}</p>{/if}

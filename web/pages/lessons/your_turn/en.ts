@@ -40,8 +40,10 @@ export const yourTurnEn = {
   machines: (count: number, used: number) =>
     `${count} machine${count === 1 ? "" : "s"}, ${used} member${used === 1 ? "" : "s"}`,
   holds: (name: string, count: number) => `Site ${name} has ${members(count)}.`,
-  design: (sites: readonly string[], size: number) =>
-    size === 0 ? "No member is placed." : `${sites.join(" ")} That is ${COUNTS[size]} in all.`,
+  design: (sites: readonly string[], size: number) => {
+    if (size === 0) return "No member is placed.";
+    return sites.length === 1 ? sites[0]! : `${sites.join(" ")} That is ${COUNTS[size]} in all.`;
+  },
   home: "clients are here",
   roundTrip: (ms: number, site: string) => `${ms} ms round trip to ${site}`,
   add: (name: string) => `Add a member to site ${name}`,

@@ -31,7 +31,10 @@ export const yourTurnZh: YourTurnStrings = {
   siteFailed: (name) => `站点 ${name} 宕机`,
   machines: (count, used) => `${count} 台机器，${used} 个成员`,
   holds: (name, count) => `站点 ${name} 有 ${count} 个成员。`,
-  design: (sites, size) => size === 0 ? "还没有放置成员。" : `${sites.join("")}共 ${size} 个。`,
+  design: (sites, size) => {
+    if (size === 0) return "还没有放置成员。";
+    return sites.length === 1 ? sites[0]! : `${sites.join("")}共 ${size} 个。`;
+  },
   home: "客户端在这里",
   roundTrip: (ms, site) => `到 ${site} 往返 ${ms} ms`,
   add: (name) => `在站点 ${name} 添加一个成员`,

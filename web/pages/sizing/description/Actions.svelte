@@ -5,7 +5,6 @@ import { getPage } from "#web/app/page.svelte.ts";
 import type { SizingStrings } from "../en.ts";
 import { setupHash } from "../setup_link.ts";
 import { getSizing } from "../sizing.svelte.ts";
-import { announcedOnChange } from "#web/kit/announced.ts";
 
 /** A pinned "Set it up" stays at the lower edge while the answers scroll. */
 let { isPinned = false, text }: { isPinned?: boolean; text: SizingStrings } = $props();
@@ -29,7 +28,7 @@ async function copyLink(): Promise<void> {
   <button type="button" class="quiet-link" onclick={() => (sizing.dialog = "verify")}>
     {text.verify.title}
   </button>
-  <button type="button" class="quiet-link" {@attach announcedOnChange} onclick={copyLink}>
+  <button type="button" class="quiet-link" onclick={copyLink}>
     {text.link[copyState]}
   </button>
 </div>

@@ -11,6 +11,7 @@ import type { SizingStrings } from "../en.ts";
 import FactText from "../FactText.svelte";
 import { getSizing } from "../sizing.svelte.ts";
 import QuantityInput from "./QuantityInput.svelte";
+import { announcedOnChange } from "#web/kit/announced.ts";
 
 let { text }: { text: SizingStrings } = $props();
 const sizing = getSizing();
@@ -98,7 +99,7 @@ const isAvailabilityWrong = $derived(availability !== "" && (wanted.availability
       change={(typed) => want({ latencyMsMax: parseMs((latency = typed)) })} />
   </div>
 </details>
-<div class="section hstack spread wrap gap-12" aria-live="polite">
+<div class="section hstack spread wrap gap-12" {@attach announcedOnChange}>
   {#if typeof result === "string"}
     {@const lacksSites = wanted.besidesSite !== null && wanted.siteCount < 3}
     <FactText fact={{ title: words.impossible, text: words.why[lacksSites ? "sites" : result] }} />

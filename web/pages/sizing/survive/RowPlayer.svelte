@@ -17,6 +17,7 @@ import SizingProcedure from "../SizingProcedure.svelte";
 import OutageStage from "./OutageStage.svelte";
 import Recovery from "./Recovery.svelte";
 import Spoken from "#web/kit/Spoken.svelte";
+import { announced } from "#web/kit/announced.ts";
 
 interface Props {
   readonly description: Description;
@@ -133,7 +134,7 @@ async function openInWatch({ file }: OutageRecording): Promise<void> {
     </button>
   </div>
   {#if failure !== null}
-    <p class="warn" role="alert">{words.failed(page.text.reason(reasonOf(failure)))}</p>
+    <p class="warn" {@attach announced}>{words.failed(page.text.reason(reasonOf(failure)))}</p>
   {:else}
     <OutageStage {description} {...moment} {text} />
     <div class="hstack text-sm muted nowrap" role="img" aria-label={words.bars} title={words.bars}>

@@ -16,6 +16,7 @@ import Marks from "./Marks.svelte";
 import SizeDetails from "./SizeDetails.svelte";
 import { tableZh } from "./zh.ts";
 import Spoken from "#web/kit/Spoken.svelte";
+import { announced } from "#web/kit/announced.ts";
 
 interface Props {
   readonly language: Language;
@@ -139,7 +140,7 @@ function select(size: number): void {
     {#if isSimulating && !import.meta.env.SSR}
       {#await download(() => import("./Simulation.svelte")) then { default: Simulation }}
         {#key rows}<Simulation {rows} {language} text={text.simulation} />{/key}
-      {:catch}<div class="warn" role="alert">{text.simulation.notLoaded}</div>{/await}
+      {:catch}<div class="warn" {@attach announced}>{text.simulation.notLoaded}</div>{/await}
     {/if}
   </details>
 </div>

@@ -8,7 +8,7 @@ import { untrack } from "svelte";
 import type { TableStrings } from "./en.ts";
 import { type Outcome, SizingPool } from "./pool.ts";
 import { TableCheck } from "./table_check.ts";
-import { announcedOnChange } from "#web/kit/announced.ts";
+import { announced, announcedOnChange } from "#web/kit/announced.ts";
 
 let {
   rows,
@@ -38,7 +38,7 @@ async function simulate(): Promise<void> {
 </script>
 
 {#if check.refusal}
-  <div class="warn" role="alert">
+  <div class="warn" {@attach announced}>
     {sizingSentence(check.refusal, language === "zh" ? SIZING_CHINESE : SIZING_ENGLISH)}
   </div>
 {:else}

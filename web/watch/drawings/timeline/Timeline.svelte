@@ -16,6 +16,7 @@ interface Props {
   readonly toMs: number;
   /** Null in the present. */
   readonly atMs: number | null;
+  readonly isPlaying: boolean;
   readonly calmScale: number;
   readonly violationMs: number | undefined;
   /** Where two compared runs begin to differ. */
@@ -24,7 +25,7 @@ interface Props {
   readonly onchapter: (chapter: Chapter) => void;
   readonly onseek: (ms: number) => void;
 }
-let { chapters, current, line, fromMs, toMs, atMs, calmScale, ...more }: Props = $props();
+let { chapters, current, line, fromMs, toMs, atMs, isPlaying, calmScale, ...more }: Props = $props();
 
 const [HEIGHT, Y, EDGE] = [48, 33, 8] as const;
 const NUMBERED_COUNT_MAX = 12;
@@ -50,10 +51,13 @@ const playheadX = $derived.by(() => {
   const segment = segments[current] ?? segments[0]!;
   return xIn(segment, atMs ?? (segment === segments.at(-1) ? Infinity : toMs));
 });
-const valueText = $derived.by(() => {
+/** A screen reader says every change of a focused slider, so the value does not follow a running clock. */
+const value = $derived.by(() => {
   const { runs, time } = page.text;
+  if (isPlaying) return { min: 0, max: 1, now: 1, text: atMs === null ? runs.now : runs.replaying };
   const chapter = chapters[current] ? time.chapter(current + 1, more.titleOf(chapters[current])) : "";
-  return atMs === null ? runs.now : runs.past((atMs / 1000).toFixed(3), chapter);
+  const text = atMs === null ? runs.now : runs.past((atMs / 1000).toFixed(3), chapter);
+  return { min: Math.floor(fromMs), max: Math.ceil(toMs), now: Math.round(atMs ?? toMs), text };
 });
 
 /** The parts of a band in which a member led. */
@@ -109,10 +113,10 @@ function release(): void {
   role="slider"
   tabindex="0"
   aria-label={page.text.time.track}
-  aria-valuemin={Math.floor(fromMs)}
-  aria-valuemax={Math.ceil(toMs)}
-  aria-valuenow={Math.round(atMs ?? toMs)}
-  aria-valuetext={valueText}
+  aria-valuemin={value.min}
+  aria-valuemax={value.max}
+  aria-valuenow={value.now}
+  aria-valuetext={value.text}
   data-at={atMs === null ? "now" : String(atMs)}
   onpointerdown={grab}
   onpointermove={drag}

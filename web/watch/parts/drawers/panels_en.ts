@@ -35,6 +35,7 @@ export const drawersPanelsEn = {
     against: "against",
     version: "API 3.4, in this tab",
     output: "Terminal",
+    moreLines: (count: number) => `And ${count} more ${count === 1 ? "line" : "lines"}.`,
     line: "Command line",
     completion: "Completions",
     greeting:

@@ -21,6 +21,7 @@ export const drawersPanelsZh: typeof drawersPanelsEn = {
     against: "连接到",
     version: "API 3.4，就在这个标签页",
     output: "终端",
+    moreLines: (count) => `还有 ${count} 行。`,
     line: "命令行",
     completion: "这个词可以是",
     greeting: "# 这个标签页里的 etcdctl。Tab 补全，↑ 找回，Ctrl+C 停止，help 列出命令。",

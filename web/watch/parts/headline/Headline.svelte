@@ -63,7 +63,7 @@ const note = $derived.by(() => {
   {/if}
   {#if display.frame.past?.agrees === false}<p class="warn mt-4">{page.text.runs.disagreesHere}</p>{/if}
   {#if hanging}
-    <p class="warn hstack wrap gap-8 mt-4" role="alert" data-hanging>
+    <p class="warn hstack wrap gap-8 mt-4" {@attach announced} data-hanging>
       <span>{page.text.stage.hangs(hanging.name, HANG_SECONDS)}</span>
       <button type="button" class="btn sm" onclick={() => page.act(operator.actOn("crash", hanging.name))}>
         {page.text.watch.crash(hanging.name)}

@@ -9,6 +9,7 @@ import { getSession } from "#web/watch/state/session.ts";
 import FirstRunWords from "./FirstRunWords.svelte";
 import Kbd from "#web/kit/Kbd.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
+import { inheritsFocus } from "#web/kit/focus_keeper.ts";
 
 let { layout, width, height }: { layout: RingLayout; width: number; height: number } = $props();
 
@@ -38,6 +39,10 @@ const place = $derived(
 
 /** If the hint does not fit below the button, as on most laptops, it goes beside it. */
 const tight = $derived(below && place !== null && place.y + 92 > height);
+
+let heroHeight = $state(0);
+/** The note on terms is below the words, which reach under it on a low laptop. */
+const noteYMin = $derived((height + heroHeight) / 2 + 20);
 
 let seconds = $state(COUNTDOWN_SECONDS);
 const counting = $derived(
@@ -82,7 +87,7 @@ const left = $derived(
 );
 </script>
 
-<div class="hero">
+<div class="hero" bind:offsetHeight={heroHeight}>
   <FirstRunWords />
 </div>
 
@@ -114,18 +119,14 @@ const left = $derived(
       )}
     {/if}
     {#if lowLeft}
+      {@const y = Math.max(left.place.y + r * 1.15, noteYMin)}
       <circle cx={left.place.x - r * 0.6} cy={left.place.y + r * 0.3} r="2.6" fill="var(--ink)" />
       <path
         class="lead-line dark"
         d="M{round(left.place.x - r * 0.6)} {round(left.place.y + r * 0.3)}L{round(
           left.place.x - r * 2.05,
-        )} {round(left.place.y + r * 1.15)}h-14" />
-      {@render note(
-        left.place.x - r * 2.05 - 20,
-        left.place.y + r * 1.15 - 2,
-        "end",
-        text.notes.term(left.member.view?.term ?? 0),
-      )}
+        )} {round(y)}h-14" />
+      {@render note(left.place.x - r * 2.05 - 20, y - 2, "end", text.notes.term(left.member.view?.term ?? 0))}
     {/if}
   </svg>
 {/if}
@@ -148,7 +149,7 @@ const left = $derived(
     class="cta"
     class:below
     class:tight
-    class:right={anchor.x > layout.centre.x}
+    style:--room="{width - place.x}px"
     style:left="{place.x}px"
     style:top="{place.y}px">
     {#if run.phase === "before" && leader}
@@ -165,7 +166,11 @@ const left = $derived(
         </p>
       {/if}
     {:else if crashed && crashed.state === "stopped"}
-      <button type="button" class="btn" onclick={() => page.act(operator.actOn("restart", crashed.name))}>
+      <button
+        type="button"
+        class="btn"
+        onclick={() => page.act(operator.actOn("restart", crashed.name))}
+        {@attach inheritsFocus}>
         {text.back(crashed.name)}<Kbd key="X" />
       </button>
       {#if crashed.view}<p class="hstack gap-8 sub size-md nowrap">{text.kept(crashed.view.term)}</p>{/if}
@@ -242,14 +247,12 @@ const left = $derived(
   position: absolute;
   left: 100%;
   top: 50%;
+  width: max-content;
+  /* From the button's edge to the window's. */
+  max-width: calc(var(--room) - 50% - var(--s-20));
   margin: 0 0 0 var(--s-12);
+  white-space: normal;
   translate: 0 -50%;
-}
-/* On the right, the line would leave the window. */
-.tight.right p {
-  left: auto;
-  right: 100%;
-  margin: 0 var(--s-12) 0 0;
 }
 .dial {
   fill: none;

@@ -9,11 +9,13 @@ import NextSteps from "./NextSteps.svelte";
 import RichText from "#web/kit/RichText.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { situationOf } from "#core/cluster/frame/situation.ts";
+import { isLowWindow } from "./low_window.ts";
 
 const page = getPage();
 const { display, firstRun, player, stories } = getSession();
 const run = firstRun;
 const text = $derived(page.text.firstRun);
+const isSmall = $derived(page.phone || isLowWindow());
 const size = $derived(display.members.length);
 const leader = $derived(workingLeader(display.frame));
 
@@ -38,14 +40,14 @@ const line = $derived.by((): Rich => {
 });
 </script>
 
-<h2 class="phrases extra-bold balanced">
+<h2 class="phrases extra-bold balanced" class:isSmall>
   {#each headline as part, index (index)}{#if index > 0}<br />{/if}<RichText rich={[part]} />{/each}
 </h2>
-<p class="phrases sub mt-16">
+<p class="phrases sub mt-16" class:isSmall>
   <RichText rich={line} />
 </p>
 {#if display.frame.clock.paused}
-  <p class="paused sub mt-16">
+  <p class="paused sub mt-16" class:isSmall>
     <span class="chip dark">{page.text.stage.paused}</span>
     <button type="button" class="btn sm" onclick={() => player.resume()}>
       {page.text.stage.resume}
@@ -55,7 +57,7 @@ const line = $derived.by((): Rich => {
 {#if run.phase === "after"}
   <NextSteps />
 {:else}
-  <p class="skip sub mt-16 hstack wrap">
+  <p class="skip sub mt-16 hstack wrap" class:isSmall>
     <button class="quiet-link" type="button" onclick={() => run.leave()}>{text.skip}</button>
     {#if run.phase === "before"}<button
         class="quiet-link"
@@ -92,20 +94,18 @@ p {
   color: var(--accent);
   font-weight: var(--w-medium);
 }
-@media (max-width: 799.9px) {
-  h2 {
-    font-size: var(--t-head);
-  }
-  :global(:lang(zh)) h2 {
-    line-height: 1.2;
-  }
-  p {
-    margin-top: var(--s-6);
-    font-size: var(--t-md);
-    line-height: var(--lh-md);
-  }
-  .skip {
-    margin-top: 0;
-  }
+h2.isSmall {
+  font-size: var(--t-head);
+}
+:global(:lang(zh)) h2.isSmall {
+  line-height: 1.2;
+}
+p.isSmall {
+  margin-top: var(--s-6);
+  font-size: var(--t-md);
+  line-height: var(--lh-md);
+}
+.skip.isSmall {
+  margin-top: 0;
 }
 </style>

@@ -33,6 +33,7 @@ function seek(ms: number): void {
     fromMs={span.fromMs}
     toMs={span.toMs}
     atMs={player.pastMs}
+    isPlaying={!display.clock.paused}
     calmScale={calmScale(display.frame)}
     violationMs={monitor.invariants.broken?.atMs}
     divergenceMs={player.runs.divergence?.atMs}

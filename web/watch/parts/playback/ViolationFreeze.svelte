@@ -8,6 +8,7 @@ import { REASONS } from "#core/cluster/reasons.ts";
 import { eventName } from "#web/watch/text/event_name.ts";
 import { isDecisive, isSignificant } from "#web/watch/state/runs/time_events.ts";
 import { getPage } from "#web/app/page.svelte.ts";
+import { announced } from "#web/kit/announced.ts";
 
 const page = getPage();
 const { display, monitor, player, sharing, stageLock } = getSession();
@@ -38,7 +39,7 @@ const { outcome } = $derived(stageLock.overlay);
 {#if broken === null && outcome?.endedMs}
   <section
     class="freeze flex-column no-shrink gap-8 overflows ruled-left on-panel"
-    role="alert"
+    {@attach announced}
     data-ended={outcome.name}>
     <h2 class="hstack gap-8">{text.watched((outcome.endedMs / 1000).toFixed(1))}</h2>
     <outcome.component {...outcome.props} />
@@ -46,14 +47,13 @@ const { outcome } = $derived(stageLock.overlay);
 {:else if broken}
   <section
     class="freeze flex-column no-shrink gap-8 overflows ruled-left on-panel"
-    role="alert"
     data-violation={broken.invariant}>
-    <h2 class="hstack gap-8">
+    <h2 class="hstack gap-8" {@attach announced}>
       <span class="mark failed status-mark" aria-hidden="true">!</span>{text.invariants[broken.invariant] ??
         broken.invariant}
     </h2>
     <p class="where">{text.brokenAt(broken.eventNumber, names)}</p>
-    <p>{explanation}</p>
+    <p {@attach announced}>{explanation}</p>
     {#if display.frame.isUnverified}<p class="muted">{page.text.reason(REASONS.unverifiedStart())}</p>{/if}
     {#if outcome}<outcome.component {...outcome.props} />{/if}
     <h3 class="text-sm mt-8 sub">{text.decided}</h3>

@@ -4,6 +4,7 @@ import { codeIn, type RunFile } from "#core/cluster/timeline/saved_runs/run_file
 import { getSession } from "#web/watch/state/session.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { loadRun } from "#web/watch/state/sharing/open_run.ts";
+import { announced } from "#web/kit/announced.ts";
 
 const page = getPage();
 const session = getSession();
@@ -22,8 +23,8 @@ async function play(chosen: RunFile): Promise<void> {
 </script>
 
 {#if file}
-  <section class="ask vstack gap-8 banner" role="alert" data-run-with-code>
-    <p>{text.runHasCode}</p>
+  <section class="ask vstack gap-8 banner" data-run-with-code>
+    <p {@attach announced}>{text.runHasCode}</p>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <pre class="code-block code-line overflows on-panel" tabindex="0">{codeIn(file)?.source}</pre>
     <p class="acts hstack gap-8 pack-end">

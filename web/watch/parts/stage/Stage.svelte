@@ -232,7 +232,8 @@ $effect(() => {
   aria-label={run === undefined ? page.text.stage.label : page.text.about(page.text.stage.label, run)}
   bind:clientWidth={width}
   bind:clientHeight={height}>
-  <svg {width} {height} viewBox="0 0 {Math.max(width, 1)} {Math.max(height, 1)}" bind:this={svg}>
+  <!-- Without a role, Orca takes the drawing for another document, and is silent on entering and leaving it. -->
+  <svg role="none" {width} {height} viewBox="0 0 {Math.max(width, 1)} {Math.max(height, 1)}" bind:this={svg}>
     <defs>
       <HatchPattern id="hatch" />
       <linearGradient id="tail" gradientUnits="userSpaceOnUse" x1="-26" y1="0" x2="0" y2="0">

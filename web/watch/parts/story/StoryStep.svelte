@@ -9,6 +9,7 @@ import { memberByName } from "#core/cluster/frame/reading.ts";
 import { storyEn } from "./en.ts";
 import { storyZh } from "./zh.ts";
 import { announced } from "#web/kit/announced.ts";
+import { moveFocus } from "#web/kit/focus_keeper.ts";
 
 let { story }: { readonly story: Readonly<PartitionStory> } = $props();
 
@@ -46,7 +47,7 @@ const { title, text, button } = $derived.by(() => {
         event.stopPropagation();
         page.act(story.advance());
       }}
-      {@attach (node) => node.focus({ preventScroll: true })}>
+      {@attach moveFocus}>
       {button}
     </button>
     <span class="small-label nowrap">{progress}</span>

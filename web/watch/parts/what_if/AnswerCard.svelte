@@ -80,10 +80,10 @@ async function again(): Promise<void> {
       <h2 class="text-md">{words.question(asked.question, nameOf)}</h2>
       <IconButton icon="close" label={text.close} size={14} onclick={() => questions.close()} />
     </header>
-    <div class="body scrolls" {@attach announced}>
-      {#if answer === null}<p class="sub">{text.searching}</p>
+    <div class="body scrolls">
+      {#if answer === null}<p class="sub" {@attach announced}>{text.searching}</p>
       {:else}
-        <p class="verdict text-xl">
+        <p class="verdict text-xl" {@attach announced}>
           <b>{words.word(answer, asked.question)}</b>{isChinese ? "" : " "}{words.short(
             answer,
             asked.question,
@@ -108,7 +108,9 @@ async function again(): Promise<void> {
             >{text.lacks}<span class="ring"></span>{text.onRing}
           </p>
         {/if}
-        {#if words.reason(answer, asked.question, nameOf) !== ""}<p class="reason size-md">
+        {#if words.reason(answer, asked.question, nameOf) !== ""}<p
+            class="reason size-md"
+            {@attach announced}>
             {words.reason(answer, asked.question, nameOf)}
           </p>{/if}
         {#if steps.length > 0}
