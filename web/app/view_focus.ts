@@ -1,7 +1,7 @@
 // Does for in-page navigation what a browser does on a page load: it updates the window title and moves the
 // focus, and thus a screen reader, to the start of the view.
 
-import { inheritsFocus, isFocusMoving } from "#web/kit/focus_keeper.ts";
+import { isFocusFree, moveFocus } from "#web/kit/focus_keeper.ts";
 
 /** The controls that lead to other views. An open menu keeps the focus. */
 const NAVIGATION = ":is(nav, header) :not([aria-expanded=true])";
@@ -16,16 +16,14 @@ export function focusView(): void {
   const start = headingOf() ?? document.querySelector<HTMLElement>("main");
   if (start === null) return;
   start.tabIndex = -1;
-  if (isFocusMoving()) inheritsFocus(start);
-  else start.focus({ preventScroll: true });
+  moveFocus(start);
 }
 
 /** Moves the focus to a new view, unless the visitor or the view has already put it somewhere. */
 export function followWithFocus(focusedAtDeparture: Element | null): void {
   const { activeElement } = document;
   const isLeftBehind = activeElement === focusedAtDeparture && activeElement?.matches(NAVIGATION);
-  // While the view was loading, the focus may have fallen back to an element around it.
-  if (activeElement?.matches("body, #app") || isLeftBehind) focusView();
+  if (isFocusFree() || isLeftBehind) focusView();
 }
 
 /** @param siteTitle the title of a view without a heading. */

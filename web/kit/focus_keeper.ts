@@ -1,103 +1,102 @@
-// For visitors without a pointer: keeps the focus on the page when its element is removed or disabled, and
-// in sight.
+// For visitors without a pointer: keeps the focus on the page when its element is removed or disabled, and in
+// sight. The focus then rests on the nearest part that is still there, until a successor takes it.
 
 import { revealFocus } from "./reveal_focus.ts";
 import { isPointerClick } from "./typing.ts";
 
-/** The focused element is gone, and no other one has the focus yet. */
-interface Loss {
-  /** That element, and the ancestors that it had. */
-  readonly path: readonly Element[];
-  successor: HTMLElement | null;
-}
-
 /**
- * Orca does not speak a focus that arrives in the same update as the removal of the previous one, so the
- * successor waits.
+ * Orca may not speak a focus that arrives in the same update as the removal of the previous one, so a successor
+ * waits this long.
  */
 const HANDOVER_MS = 100;
+/** A screen reader would read the whole of a part that has no name. */
 const NAMED_PARTS = "[aria-label], [aria-labelledby], main, #app";
 
 let usesPointer = true;
 /** The element that was focused last, and its ancestors at that time. */
 let focusPath: readonly Element[] = [];
-let loss: Loss | null = null;
+let restingPlace: HTMLElement | null = null;
+let handover: { successor: HTMLElement | null } | null = null;
 
 export function keepFocus(): void {
   addEventListener("keydown", () => {
     usesPointer = false;
     // A quick key must reach the successor.
-    handOver(loss);
+    finishHandover();
   }, true);
   addEventListener("pointerdown", () => usesPointer = true, true);
   addEventListener("click", (event) => usesPointer = isPointerClick(event), true);
   addEventListener("focusin", (event) => {
     focusPath = event.composedPath().filter((target) => target instanceof Element);
-    loss = null;
+    handover = restingPlace = null;
     if (!usesPointer) requestAnimationFrame(revealFocus);
   });
-  new MutationObserver(currentLoss).observe(document.body, {
-    subtree: true,
-    childList: true,
-    attributeFilter: ["disabled"],
-  });
+  const changes = { subtree: true, childList: true, attributeFilter: ["disabled"] };
+  new MutationObserver(catchLostFocus).observe(document.body, changes);
 }
 
 /** Focuses an element that may have just replaced the focused one. */
 export function moveFocus(target: HTMLElement): void {
-  const current = currentLoss();
-  if (current === null) target.focus({ preventScroll: true });
-  else current.successor = target;
+  catchLostFocus();
+  if (handover === null) target.focus({ preventScroll: true });
+  else handover.successor = target;
 }
 
-/** An attachment. The element gets a focus that has just been lost, unless another one has claimed it. */
-export function inheritsFocus(target: HTMLElement): void {
-  const current = currentLoss();
-  if (current !== null && !current.successor?.isConnected) current.successor = target;
-}
-
-/** Focuses the element, unless another one has the focus or has claimed it. */
+/** Like `moveFocus`, unless another element has the focus or has claimed it. */
 export function offerFocus(target: HTMLElement): void {
-  if (currentLoss() !== null) inheritsFocus(target);
-  else if (document.activeElement === document.body) target.focus({ preventScroll: true });
+  if (isFocusFree()) moveFocus(target);
+}
+
+/** Like `offerFocus`, but it leaves a focus alone that was never on a control, or that a pointer has released. */
+export function inheritsFocus(target: HTMLElement): void {
+  if (isFocusFree() && document.activeElement === restingPlace) moveFocus(target);
+}
+
+export function isFocusFree(): boolean {
+  catchLostFocus();
+  if (handover?.successor?.isConnected) return false;
+  return document.activeElement === document.body || document.activeElement === restingPlace;
 }
 
 export function isFocusMoving(): boolean {
-  return loss !== null;
+  return handover !== null;
 }
 
-function currentLoss(): Loss | null {
-  const [focused] = focusPath;
-  if (focused === undefined || isUsable(focused)) return loss;
-  if (!usesPointer) {
-    const begun: Loss = { path: focusPath, successor: null };
-    loss = begun;
-    setTimeout(() => handOver(begun), HANDOVER_MS);
-  }
+function catchLostFocus(): void {
+  const [focused, ...ancestors] = focusPath;
+  if (focused === undefined || isUsable(focused)) return;
   focusPath = [];
-  return loss;
-}
+  if (usesPointer || !document.activeElement?.matches("body, :disabled")) return;
 
-function handOver(due: Loss | null): void {
-  if (due === null || due !== loss) return;
-  loss = null;
-  if (!document.activeElement?.matches("body, :disabled")) return;
-  const target = due.successor?.isConnected ? due.successor : nearestPart(due.path);
-  target?.focus({ preventScroll: true });
-}
-
-/** Reading and tabbing go on from the nearest part that is still there. One without a name would be read whole. */
-function nearestPart(path: readonly Element[]): HTMLElement | null {
-  const parts = path.filter((one) => one instanceof HTMLElement).filter((one) => one.matches(NAMED_PARTS));
+  const waiting = handover?.successor ?? null;
+  const parts = ancestors.filter((one) => one instanceof HTMLElement).filter((one) =>
+    one.matches(NAMED_PARTS)
+  );
   const part = parts.find((one) => isUsable(one) && one.offsetHeight > 0);
-  if (part === undefined) return null;
-  if (!part.hasAttribute("tabindex")) {
-    part.tabIndex = -1;
-    part.addEventListener("blur", () => part.removeAttribute("tabindex"), { once: true });
-  }
-  return part;
+  if (part !== undefined) restOn(part);
+  const begun = { successor: waiting };
+  handover = begun;
+  setTimeout(() => handover === begun && finishHandover(), HANDOVER_MS);
 }
 
 function isUsable(element: Element): boolean {
   return element.isConnected && !element.matches(":disabled");
+}
+
+function restOn(part: HTMLElement): void {
+  if (!part.hasAttribute("tabindex")) {
+    part.tabIndex = -1;
+    part.addEventListener("blur", () => part.removeAttribute("tabindex"), { once: true });
+  }
+  // The ring would only flash if a successor comes.
+  part.toggleAttribute("data-handover", true);
+  setTimeout(() => part.removeAttribute("data-handover"), 2 * HANDOVER_MS);
+  part.focus({ preventScroll: true });
+  restingPlace = part;
+}
+
+function finishHandover(): void {
+  const successor = handover?.successor;
+  handover = null;
+  successor?.focus({ preventScroll: true });
 }

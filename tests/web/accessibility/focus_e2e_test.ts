@@ -112,7 +112,7 @@ browserTest("Skip the intro leads to the headline, in an update of its own", "si
   await skip.press("Enter");
 
   await expect(page.locator("[data-headline] h2")).toBeFocused();
-  await expect(page.locator("body")).toHaveAttribute("data-focused-at-removal", "body");
+  await expect(page.locator("body")).toHaveAttribute("data-focused-at-removal", "section");
 });
 
 browserTest("a button that disables itself leaves the focus in its group", "blank", async ({ page, url }) => {

@@ -8,7 +8,9 @@ import { STORY_STEPS } from "#web/watch/model/story_facts.ts";
 import { memberByName } from "#core/cluster/frame/reading.ts";
 import { storyEn } from "./en.ts";
 import { storyZh } from "./zh.ts";
-import { announced } from "#web/kit/announced.ts";
+import Spoken from "#web/kit/Spoken.svelte";
+import { withFullStop } from "#web/kit/announcer.ts";
+import { plain } from "#web/text/rich.ts";
 import { moveFocus } from "#web/kit/focus_keeper.ts";
 
 let { story }: { readonly story: Readonly<PartitionStory> } = $props();
@@ -29,8 +31,9 @@ const { title, text, button } = $derived.by(() => {
 });
 </script>
 
+<Spoken text="{withFullStop(plain([title]))} {text}" topic="comment" />
 <div class="story-step flex-column no-shrink" data-story={story.isPlaying ? "playing" : "waiting"}>
-  <div class="grow" {@attach announced}>
+  <div class="grow">
     <h2 class="balanced">
       <RichText rich={[title]} />
     </h2>
