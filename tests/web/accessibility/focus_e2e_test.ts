@@ -7,7 +7,7 @@ import { browserTest } from "../../support/browser.ts";
 import { assertShown, expect } from "../../support/shown.ts";
 import { openRun } from "../../support/watch_steps.ts";
 
-declare const flotilla;
+declare const flotilla, stops;
 
 /** A laptop, at 100% and at 200% zoom. */
 const SIZES = [{ width: 1366, height: 650 }, { width: 683, height: 325 }];
@@ -100,19 +100,20 @@ browserTest("the intro pauses, and no press drops the focus", "site", async ({ p
 
 browserTest("Skip the intro leads to the headline, in an update of its own", "site", async ({ page }) => {
   const skip = page.getByRole("button", { name: "Skip the intro" });
-  await page.locator("footer [data-clock]").waitFor();
-  await skip.evaluate((button) =>
-    new MutationObserver((_, observer) => {
-      if (button.isConnected) return;
-      observer.disconnect();
-      setTimeout(() => document.body.dataset.focusedAtRemoval = document.activeElement.localName);
-    }).observe(document.body, { subtree: true, childList: true })
-  );
+  await page.locator("footer [role=slider]").waitFor();
+  await skip.focus();
+  await page.evaluate(() => {
+    globalThis.stops = [];
+    addEventListener("focusin", ({ target }) => {
+      stops.push(target.localName);
+      setTimeout(() => stops.push("task"));
+    });
+  });
 
-  await skip.press("Enter");
+  await page.keyboard.press("Enter");
 
   await expect(page.locator("[data-headline] h2")).toBeFocused();
-  await expect(page.locator("body")).toHaveAttribute("data-focused-at-removal", "section");
+  assert.deepEqual(await page.evaluate(() => stops.slice(0, 3)), ["section", "task", "h2"]);
 });
 
 browserTest("a button that disables itself leaves the focus in its group", "blank", async ({ page, url }) => {
