@@ -3,7 +3,7 @@
 
 export function revealFocus(): void {
   const focused = document.activeElement;
-  if (focused === null || focused.matches("body, :is(h1, h2, legend, main, div, section)[tabindex='-1']")) {
+  if (focused === null || focused.matches("body, :is(h1, h2, main, div, section)[tabindex='-1']")) {
     return;
   }
   const control = focused.closest("label") ?? focused;
