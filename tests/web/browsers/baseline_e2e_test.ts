@@ -5,9 +5,9 @@
 import assert from "node:assert/strict";
 import compat from "@mdn/browser-compat-data" with { type: "json" };
 import type { Page } from "playwright-core";
-import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { browserTest, buildSite, serveFolder } from "../../support/browser.ts";
+import { alertWith } from "../../support/page_parts.ts";
 import { expect } from "../../support/shown.ts";
 import { waitForAllMembers } from "../../support/watch_steps.ts";
 
@@ -86,7 +86,7 @@ for (const [reason, withhold] of Object.entries(WITHHELD)) {
 
       await page.goto(url);
 
-      await page.getByRole("alert").filter({ hasText: reason }).waitFor();
+      await alertWith(page, reason).waitFor();
       await write(page);
       await page.evaluate(() => flotilla.startOver({ size: 5 }));
       await write(page);
