@@ -8,7 +8,7 @@ import { isPointerClick } from "./typing.ts";
  * Orca may not speak a focus that arrives in the same update as the removal of the previous one, so a successor
  * waits this long.
  */
-const HANDOVER_MS = 100;
+export const HANDOVER_MS = 100;
 /** A screen reader would read the whole of a part that has no name. */
 const NAMED_PARTS = "[aria-label], [aria-labelledby], main, #app";
 

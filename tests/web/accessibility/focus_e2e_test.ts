@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import { HANDOVER_MS } from "#web/kit/focus_keeper.ts";
 import { browserTest } from "../../support/browser.ts";
 import { assertShown, expect } from "../../support/shown.ts";
 import { openRun } from "../../support/watch_steps.ts";
@@ -171,4 +172,22 @@ browserTest("a click on its bar moves a point", "blank", async ({ page, url }) =
   await bar.click({ position: { x: (await bar.boundingBox())!.width - 8, y: 15 } });
 
   await assertShown(async () => await point.getAttribute("style") !== before, true);
+});
+
+browserTest("a key that is quicker than the focus reaches the new step", "blank", async ({ page, url }) => {
+  await page.goto(`${url}#/learn/meet-the-crew/crash`);
+  await page.locator("button[data-option]").first().click();
+  await page.evaluate(() => flotilla.speed(20));
+  await page.locator("[data-act=next]").waitFor();
+  // Only a key can end the handover now.
+  await page.evaluate((handoverMs) => {
+    const later = setTimeout;
+    globalThis.setTimeout = (task, ms) => ms === handoverMs ? 0 : later(task, ms);
+  }, HANDOVER_MS);
+
+  await page.locator("[data-act=next]").press("Enter");
+  await page.waitForSelector("[data-step=back] button[data-option]");
+  await page.keyboard.press("Enter");
+
+  await expect(page.locator("button[data-option]").first()).toBeFocused();
 });

@@ -55,8 +55,8 @@ function showsTitle(panel: HTMLElement): void {
  */
 function onkeydown(event: KeyboardEvent): void {
   if (event.defaultPrevented) return;
-  const isOnText =
-    event.target instanceof Element && event.target.matches("[data-lesson] :is(h1, legend, .story)");
+  // Not the event's target: this very key may have ended a handover of the focus.
+  const isOnText = document.activeElement?.matches("[data-lesson] :is(h1, legend, .story)");
   if (event.key === "Enter" && isOnText) {
     event.preventDefault();
     document.querySelector<HTMLElement>("[data-prediction] :enabled, .btn.primary.big, [data-move]")?.focus();
