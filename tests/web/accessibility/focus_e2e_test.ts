@@ -191,3 +191,14 @@ browserTest("a key that is quicker than the focus reaches the new step", "blank"
 
   await expect(page.locator("button[data-option]").first()).toBeFocused();
 });
+
+browserTest("at 200% zoom, a focused title is not left below its picture", "blank", async ({ page, url }) => {
+  await page.setViewportSize(SIZES[1]);
+  await page.goto(`${url}#/learn`);
+
+  await page.getByRole("link", { name: "Two of five members" }).first().press("Enter");
+  await page.waitForSelector("[data-step=quorum] h1:focus");
+  await page.waitForSelector(".drawing [data-member]");
+
+  await expect(page.locator("h1:focus")).toBeInViewport({ ratio: 1 });
+});
