@@ -11,7 +11,7 @@ import { extras } from "./web/build/extras_plugin.ts";
 import { serviceWorker } from "./web/build/service_worker_plugin.ts";
 import { plainPages } from "./web/build/static_pages_plugin.ts";
 import { devServer } from "./web/build/dev_server_plugin.ts";
-import { licenses } from "./workers/command/build/licenses.ts";
+import { licenses } from "./workers/build/licenses.ts";
 import { ruleCode } from "./web/build/rule_code_plugin.ts";
 
 /** Slow machines would trigger warnings about the time spent in plugins. */

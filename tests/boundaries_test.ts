@@ -26,16 +26,15 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   "workers/share": "core",
   "workers/jobs": JOBS,
   "workers/routes": "node:",
-  "workers/bundle": "workers/command/commands node: rolldown",
+  "workers/bundle": "workers/command/commands workers/command/stamps node: rolldown",
   "workers/command/extras.js": "extras/*/extra.js",
-  "workers/command/build/vite_task.ts":
-    "core/base workers/command workers/bundle workers/tools/cli node: vite",
-  "workers/command": "core/base bin workers/routes workers/bundle node: vite",
+  "workers/build": "core/base bin workers/command workers/bundle workers/tools/cli node: vite",
+  "workers/command": "core/base bin workers/routes node:",
   "workers/deno":
     "core/base core/member core/etcd core/cluster workers/routes workers/bundle/entry_url node: " +
     "@bufbuild/protobuf @peculiar/x509 reflect-metadata bcryptjs comlink jsonwebtoken ws yaml",
   "workers/tools": TOOLS,
-  "web/app/extras.ts": "core/base extras/*/extra.js",
+  "web/extras.ts": "core/base extras/*/extra.js",
   "web": `${PAGE} minisearch stemmer`,
   "extras/*/extra.js": "",
   "extras/*/core": `core extras/*/core ${WIRE} @gabrielbryk/jq-ts unbash yaml`,
@@ -143,7 +142,7 @@ Deno.test("Watch and the kit import no page", () => {
     wrongImports(
       SOURCES,
       (path, target) =>
-        /^web\/(watch|kit|text|addresses|puzzles)\//.test(path) && /^web\/(pages\/|app\/pages)/.test(target),
+        /^web\/(watch|kit|text|addresses|puzzles)\//.test(path) && /^web\/(pages|start)\//.test(target),
     ),
     [],
   );

@@ -16,7 +16,7 @@ import {
   prefixStart,
   shownKey,
   shownValue,
-} from "#web/pages/attach/panels/key_bytes.ts";
+} from "#web/pages/attach/editors/key_bytes.ts";
 import { bytesOfKeyText, keyText } from "#core/base/printed_key.ts";
 import type { Json, RequestResult } from "#web/pages/attach/connection/answer.ts";
 import { TokenSource } from "#web/pages/attach/connection/login.ts";
@@ -27,10 +27,10 @@ import {
   leadershipOf,
   nodesOf,
 } from "#web/pages/attach/connection/attached_nodes.ts";
-import { mergedRates, ratesOn } from "#web/pages/attach/stage/link_rates.ts";
+import { mergedRates, ratesOn } from "#web/pages/attach/connection/link_rates.ts";
 import { boxesOf, placeRateLabels } from "#web/pages/attach/stage/link_figures.ts";
 import { overlap, ringLayout } from "#web/kit/geometry/ring_layout.ts";
-import { EventObserver, type ObservedEvent } from "#web/pages/attach/stage/observed_events.ts";
+import { EventObserver, type ObservedEvent } from "#web/pages/attach/events/observed_events.ts";
 import {
   decimalOf,
   type ListedMember,

@@ -12,7 +12,7 @@ export const STEP = "core/step.ts";
 const PRINT_ENTRY = `import { denoArguments } from "./workers/command/deno_arguments.js";
   console.log(denoArguments("member", process.argv[2]).at(-1));`;
 
-const PRINT_CURRENT = `import { bundleUpToDate } from "./workers/bundle/stamps.js";
+const PRINT_CURRENT = `import { bundleUpToDate } from "./workers/command/stamps.js";
   console.log(bundleUpToDate("member"));`;
 
 export class BundledProject {

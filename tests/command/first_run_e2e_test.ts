@@ -142,7 +142,7 @@ campusTest("an install follows the lockfile, and keeps the test tools", async ({
   assert.equal(again.output, "tool\n");
 });
 
-const VITE_TASK = "clone/workers/command/build/vite_task.ts";
+const VITE_TASK = "clone/workers/build/vite_task.ts";
 
 campusTest("the usual commands run their tasks, with their arguments", async ({ clone }) => {
   clone.installDeno();

@@ -67,7 +67,7 @@ toolTest(
         await page.goto(ADDRESS.exec(stripVTControlCharacters(start.output))![1]!);
         await page.locator("[data-role=leader]").first().waitFor();
 
-        const file = `${machine.root}/my clone/web/app/shell/Notice.svelte`,
+        const file = `${machine.root}/my clone/web/shell/Notice.svelte`,
           source = Deno.readTextFileSync(file);
         Deno.writeTextFileSync(file, source.replace("<style>", "$&:global(body) { word-spacing: 7px }"));
 

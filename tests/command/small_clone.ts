@@ -44,7 +44,7 @@ export class SmallClone {
       cpSync(pathOf(path), `${root}/clone/${path}`, { recursive: true });
     }
     this.write("clone/workers/command/extras.js", "export const EXTRAS = [];");
-    this.write("clone/workers/command/build/vite_task.ts", 'import page from "page"; console.log(page);');
+    this.write("clone/workers/build/vite_task.ts", 'import page from "page"; console.log(page);');
     this.write("clone/tests/run.ts", 'import "tool";');
     this.write("clone/deno.json", JSON.stringify(DENO_JSON));
     this.write("clone/package.json", JSON.stringify(PACKAGE_JSON));

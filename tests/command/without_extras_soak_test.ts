@@ -14,7 +14,7 @@ Deno.test.afterAll(() => machine.bench.dispose());
 Deno.test("without extras/, the type checks pass and the site builds", async () => {
   await machine.cloneSources();
   await machine.run(inClone(`rm -r extras
-    sed -i -E '/^import .*extra\\.js/d; s/(const EXTRAS.*= )\\[.*\\];/\\1[];/' web/app/extras.ts workers/command/extras.js`));
+    sed -i -E '/^import .*extra\\.js/d; s/(const EXTRAS.*= )\\[.*\\];/\\1[];/' web/extras.ts workers/command/extras.js`));
 
   assert.match(await machine.run(inClone("npm test -- types")), /^2 passed, 0 failed/m);
   await machine.run(inClone("./flotilla build"));

@@ -1,14 +1,15 @@
 // The lines that "Embed" copies, and the way back from an embedded page to the site.
 
 import assert from "node:assert/strict";
-import { embedLines, siteAddress } from "#web/embed/addresses.ts";
-import { embedEn } from "#web/embed/en.ts";
+import { siteAddress } from "#web/embed/addresses.ts";
+import { embedLines } from "#web/watch/parts/share/embed/embed_lines.ts";
+import { embedLinesEn } from "#web/watch/parts/share/embed/en.ts";
 
 const SHARED = "https://host.example/flotilla/?lang=zh#/run?v=1&s=7c1f&n=5";
 const PICTURE = `<svg xmlns="http://www.w3.org/2000/svg"><style>g{fill:#fff}</style></svg>\n`;
 
 Deno.test("the embed code contains the site's folder and the run, HTML-escaped", () => {
-  const { element, frame } = embedLines(SHARED, PICTURE, embedEn);
+  const { element, frame } = embedLines(SHARED, PICTURE, embedLinesEn);
 
   assert.match(element, /src="https:\/\/host\.example\/flotilla\/embed\.js"/);
   assert.match(element, /<flotilla-cluster run="#\/run\?v=1&amp;s=7c1f&amp;n=5">/);

@@ -8,7 +8,7 @@ import { writeFileSync } from "node:fs";
 import process from "node:process";
 import { playLesson, rewriteScenario, ScenarioError } from "#core/teaching/lessons/mod.ts";
 import { lessonFiles, LESSONS_FOLDER, lessonSlugs, readCourse } from "#lessons/course.ts";
-import { COMMAND } from "#workers/command/site/lessons.js";
+import { COMMAND } from "../../workers/command/lessons.js";
 import { exitWithUsage, readArguments } from "#workers/tools/cli/tool.ts";
 import { differenceText } from "../scenarios/expectations.ts";
 

@@ -1,7 +1,7 @@
 // A shared link opens the same run after what Markdown, mail programs and sentences do to it.
 
 import assert from "node:assert/strict";
-import { hashOf, parseHash } from "#web/app/router.ts";
+import { hashOf, parseHash } from "#web/addresses/place.ts";
 import { readRunQuery } from "#workers/share/run_link.ts";
 
 const LINKS = [

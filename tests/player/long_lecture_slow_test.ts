@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
 import { leaderOf } from "#core/cluster/frame/reading.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
-import { hashOf, parseHash } from "#web/app/router.ts";
+import { hashOf, parseHash } from "#web/addresses/place.ts";
 import { accountOf } from "#web/watch/model/account_feed.ts";
 import { Operator } from "#web/watch/state/operator/operator.svelte.ts";
 import { requestsIn } from "#web/watch/model/recorded_requests.ts";

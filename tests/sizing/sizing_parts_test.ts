@@ -24,7 +24,7 @@ import {
   roundTripsIn,
 } from "#web/pages/sizing/link.ts";
 import { setupHash } from "#web/pages/sizing/setup_link.ts";
-import { hashOf, parseHash } from "#web/app/router.ts";
+import { hashOf, parseHash } from "#web/addresses/place.ts";
 
 function opened(link: string) {
   const query = new URLSearchParams(link);

@@ -1,6 +1,6 @@
 // The final exam's URLs, and its key in the stored progress.
 
-import { hashOf } from "../app/router.ts";
+import { hashOf } from "./place.ts";
 
 export const EXAM_SLUG = "exam";
 

@@ -2,7 +2,7 @@
 // `04-tolerance`. The older form `#/learn/4` also works.
 
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
-import { hashOf, type LanguageCode } from "../app/router.ts";
+import { hashOf, type LanguageCode } from "./place.ts";
 import { ESSAY_PATH, plainPath } from "./plain.ts";
 import { mergedInto } from "#core/teaching/lessons/course/merged_lessons.ts";
 

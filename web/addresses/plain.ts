@@ -1,6 +1,6 @@
 // The paths of the plain pages, below the site's folder. Other sites link to them, so they never change.
 
-import type { LanguageCode } from "../app/router.ts";
+import type { LanguageCode } from "./place.ts";
 
 export const ESSAY_PATH = "sizing/";
 export const TABLE_PATH = "fault-tolerance/";

@@ -1,6 +1,6 @@
 // The addresses of "Your turn", which are under those of "Three or five?".
 
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "./place.ts";
 
 /** Its name in addresses and in stored progress. */
 export const YOUR_TURN = "your-turn";

@@ -8,9 +8,9 @@ import { BROWSER_ADDRESS, Router } from "./router.svelte.ts";
 import type { Settings } from "./settings.svelte.ts";
 import { reasonOf } from "#core/base/reason.ts";
 import { reloadMayHelp } from "#workers/browser/reasons.ts";
-import { isAbortError } from "../kit/abortable.ts";
-import { isDownloadError } from "../kit/download.ts";
-import { viewName } from "./router.ts";
+import { isAbortError } from "../base/abortable.ts";
+import { isDownloadError } from "../base/download.ts";
+import { viewName } from "../addresses/place.ts";
 
 /** Returns a plain sentence in the page's current language. */
 export interface Notice {

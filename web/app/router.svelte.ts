@@ -2,8 +2,8 @@
 // loaded, the router commits it in one synchronous step. Until then the previous page stays on screen.
 
 import type { Component } from "svelte";
-import { abortable } from "../kit/abortable.ts";
-import { hashOf, type PageName, parseHash, type Place } from "./router.ts";
+import { abortable } from "../base/abortable.ts";
+import { hashOf, type PageName, parseHash, type Place } from "../addresses/place.ts";
 
 /** A component with its props. */
 export interface Part {

@@ -1,9 +1,9 @@
 // The visitor's settings for the page itself: language, theme, keys. They are stored in this browser. The
 // language is also part of the address, so that a link opens in the language in which it was shared.
 
-import { remember, storedSetting } from "../kit/stored_settings.ts";
-import { applyTheme, nextTheme, type ThemeName, themeNamed } from "../kit/theme.ts";
-import { inLanguage, type LanguageCode, languageIn } from "./router.ts";
+import { remember, storedSetting } from "../base/stored_settings.ts";
+import { applyTheme, nextTheme, type ThemeName, themeNamed } from "../base/theme.ts";
+import { inLanguage, type LanguageCode, languageIn } from "../addresses/place.ts";
 import { en, type Strings } from "../text/en.ts";
 
 export { remember, storedSetting };

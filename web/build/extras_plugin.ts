@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { normalizePath, type Plugin, runnerImport } from "vite";
 import { pathOf } from "../../workers/command/project.js";
-import { EXTRAS } from "../app/extras.ts";
+import { EXTRAS } from "../extras.ts";
 
 const specifier = (path: string) => JSON.stringify(normalizePath(pathOf(path)));
 

@@ -17,7 +17,7 @@ import type { EmbedStrings } from "./en.ts";
 import EventTrack from "../watch/parts/playback/EventTrack.svelte";
 import Icon from "../kit/Icon.svelte";
 import Narration from "../watch/layout/Narration.svelte";
-import Notice from "../app/shell/Notice.svelte";
+import Notice from "../shell/Notice.svelte";
 import RichText from "../kit/RichText.svelte";
 import IconButton from "../kit/IconButton.svelte";
 import Stage from "../watch/parts/stage/Stage.svelte";
@@ -28,7 +28,7 @@ import { siteAddress } from "./addresses.ts";
 import { playSubject, type Subject } from "./subject.ts";
 import Lazy from "../kit/Lazy.svelte";
 import WhatHappened from "../watch/parts/account/WhatHappened.svelte";
-import { isPaletteKey } from "../app/keys.ts";
+import { isPaletteKey } from "../kit/keys.ts";
 import { announced } from "#web/kit/announced.ts";
 
 interface Props {

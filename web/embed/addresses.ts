@@ -1,9 +1,4 @@
-// Converts between embedded and standalone URLs, and builds the HTML snippets for embedding.
-
-import type { EmbedStrings } from "./en.ts";
-
-/** The iframe's height in CSS pixels. */
-const HEIGHT = 400;
+// Converts an embedded page's URL to the standalone one.
 
 /** The same run on the site itself. */
 export function siteAddress(embedded: URL): string {
@@ -11,43 +6,4 @@ export function siteAddress(embedded: URL): string {
   for (const name of ["embed", "play", "theme"]) site.searchParams.delete(name);
   site.hash = site.hash.replace(/([?&])embed=1(&|$)/, "$1").replace(/[?&]$/, "");
   return site.href;
-}
-
-/**
- * Builds two snippets: a custom element for pages that allow scripts, and an iframe for the rest.
- *
- * @param shared the URL that "Share" copies.
- *
- * @param picture the moment as an SVG file.
- */
-export function embedLines(
-  shared: string,
-  picture: string,
-  text: EmbedStrings,
-): { readonly element: string; readonly frame: string } {
-  const link = new URL(shared);
-  link.searchParams.delete("lang");
-  const folder = new URL(".", new URL(link.pathname, link));
-  const framed = new URL(link);
-  framed.searchParams.set("embed", "1");
-  return {
-    element: [
-      `<script type="module" src="${folder.href}embed.js"></script>`,
-      `<flotilla-cluster run="${quoted(link.hash)}">`,
-      `  <a href="${quoted(link.href)}"><img src="${imageAddress(picture)}" alt="${text.alt}"></a>`,
-      "</flotilla-cluster>",
-    ].join("\n"),
-    frame: `<iframe src="${quoted(framed.href)}" title="${text.alt}" ` +
-      `width="100%" height="${HEIGHT}" style="border: 0" loading="lazy"></iframe>`,
-  };
-}
-
-function quoted(value: string): string {
-  return value.replaceAll("&", "&amp;").replaceAll('"', "&quot;");
-}
-
-/** Uses a data URL, because a static site cannot store an image for each reader. */
-function imageAddress(svg: string): string {
-  const plain = svg.replaceAll('"', "'").replaceAll("\n", "");
-  return `data:image/svg+xml,${plain.replace(/[%#<>&]/g, encodeURIComponent)}`;
 }

@@ -1,4 +1,4 @@
-// English strings for the embedded view and the embed popover. `zh.ts` has the same shape.
+// English strings for the embedded view. `zh.ts` has the same shape.
 
 export const embedEn = {
   run: "Run it",
@@ -9,13 +9,7 @@ export const embedEn = {
   sharedSays: "It is paused until you run it. Then select a member to crash it.",
   withoutRule: "Without this rule:",
   failed: (why: string) => `This cannot be shown: ${why}.`,
-  lede: "Embed this run in your own page:",
-  element: "With a script",
-  frame: "Where scripts are not allowed",
-  more: "Sizes, moments and events are described in docs/embedding.md.",
   holdsCode: "it contains code. Open it in Flotilla to read the code first",
-  tooLong: "This moment is too large for a link. Save it as a file instead.",
-  alt: "A Raft cluster",
 };
 
 export type EmbedStrings = typeof embedEn;

@@ -5,7 +5,7 @@ import { mount } from "svelte";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 import { installConsole } from "../watch/layout/console/console.ts";
-import { type LanguageCode, languageIn, parseHash } from "../app/router.ts";
+import { type LanguageCode, languageIn, parseHash } from "../addresses/place.ts";
 import { Page } from "../app/page.svelte.ts";
 import { createSession } from "../watch/state/session.ts";
 import { Settings } from "../app/settings.svelte.ts";

@@ -3,7 +3,7 @@
 
 import { brokenRuleOf } from "#core/cluster/broken_rules.ts";
 import { isAction } from "#core/cluster/events.ts";
-import type { Place } from "../app/router.ts";
+import type { Place } from "../addresses/place.ts";
 import type { Session } from "../watch/state/session.ts";
 import type { EmbedStrings } from "./en.ts";
 import { Failure } from "#core/base/reason.ts";

@@ -11,11 +11,5 @@ export const embedZh: EmbedStrings = {
   sharedSays: "点击运行之前，它是暂停的。运行后点一个成员，可以让它崩溃。",
   withoutRule: "去掉这条规则：",
   failed: (why) => `无法显示：${why}。`,
-  lede: "把此刻放进你自己的网页：",
-  element: "可以使用脚本时",
-  frame: "不允许脚本时",
-  more: "尺寸、经典场景和事件见 docs/embedding.md。",
   holdsCode: "其中包含代码，请在 Flotilla 中打开，先看代码",
-  tooLong: "此刻的内容太多，链接放不下，可以存成文件。",
-  alt: "一个 Raft 集群",
 };

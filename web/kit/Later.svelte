@@ -1,5 +1,5 @@
 <script module lang="ts">
-import { inNextTask } from "./next_task.ts";
+import { inNextTask } from "../base/next_task.ts";
 
 // A first visit is drawn in several short tasks instead of one long one, so that a slow phone can react to
 // touches in between. The content of each `Later` is drawn in a task of its own, in the order of the page.

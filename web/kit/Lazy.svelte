@@ -1,7 +1,7 @@
 <script lang="ts" generics="Loaded">
 // Shows a component that is downloaded when it is first needed, or a message if the download fails.
 import type { Snippet } from "svelte";
-import { download } from "./download.ts";
+import { download } from "../base/download.ts";
 import { closedByEscape } from "./escape.ts";
 import Boundary from "./Boundary.svelte";
 import IconButton from "./IconButton.svelte";

@@ -2,7 +2,7 @@
 // Says that a page or a part of it could not be loaded, and offers another attempt.
 import { reasonOf } from "#core/base/reason.ts";
 import { getAbortSignal, onMount, tick } from "svelte";
-import { isDownloadError, isOnline } from "./download.ts";
+import { isDownloadError, isOnline } from "../base/download.ts";
 import { getPage } from "../app/page.svelte.ts";
 
 let { error, retry }: { readonly error: unknown; readonly retry: () => Promise<void> } = $props();

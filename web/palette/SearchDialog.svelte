@@ -2,11 +2,11 @@
 // The search field and its results: pages, texts, and whatever entries its owner adds. Disabled actions show
 // their reason.
 import { onDestroy, type Snippet, tick, untrack } from "svelte";
-import { download } from "../kit/download.ts";
+import { download } from "../base/download.ts";
 import Popover from "../kit/Popover.svelte";
 import Icon from "../kit/Icon.svelte";
 import { takesFocus, typesIntoItsField } from "../kit/typing.ts";
-import type { LanguageCode } from "../app/router.ts";
+import type { LanguageCode } from "../addresses/place.ts";
 import { paletteEn } from "./en.ts";
 import type { Entry } from "./kinds.ts";
 import { resultsFor } from "./results.ts";

@@ -1,6 +1,6 @@
 // The command palette's English strings. `zh.ts` has the same shape.
 
-import { extraLabels } from "../app/extras.ts";
+import { extraLabels } from "../extras.ts";
 import type { EntryKind } from "./kinds.ts";
 
 export const paletteEn = {

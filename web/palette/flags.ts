@@ -4,7 +4,7 @@ import { envNameOf, helpText } from "#core/etcd/flags/flag_table.ts";
 import { plainText, proseOf } from "#core/teaching/lessons/course/lesson_prose.ts";
 import { lessonHash } from "../addresses/lessons.ts";
 import { ESSAY_PATH, plainPath } from "../addresses/plain.ts";
-import type { LanguageCode } from "../app/router.ts";
+import type { LanguageCode } from "../addresses/place.ts";
 import { setupHash } from "../pages/setup/sections.ts";
 import type { Sources } from "./documents.ts";
 import { FLAG_MEANINGS_ZH } from "./flags_zh.ts";

@@ -1,6 +1,6 @@
 // The command palette's entry types, and the pages that it lists.
 
-import { EXTRA_PAGE_NAMES, type PageName } from "../app/router.ts";
+import { EXTRA_PAGE_NAMES, type PageName } from "../addresses/place.ts";
 import type { Findable } from "./find.ts";
 
 export type EntryKind =

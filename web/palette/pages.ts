@@ -1,7 +1,7 @@
 // The site's pages as search results. Their names work before the site's texts have been downloaded.
 
 import { GLOSSARY_PATH, plainPath, TABLE_PATH } from "../addresses/plain.ts";
-import { hashOf, type LanguageCode } from "../app/router.ts";
+import { hashOf, type LanguageCode } from "../addresses/place.ts";
 import { paletteEn } from "./en.ts";
 import { type Entry, PALETTE_PAGES } from "./kinds.ts";
 import { paletteZh } from "./zh.ts";

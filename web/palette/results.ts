@@ -1,6 +1,6 @@
 // Merges the matches by name and by content into the list that the visitor sees, grouped by kind.
 
-import type { LanguageCode } from "../app/router.ts";
+import type { LanguageCode } from "../addresses/place.ts";
 import { find } from "./find.ts";
 import type { Entry, EntryKind } from "./kinds.ts";
 import { pageEntries } from "./pages.ts";

@@ -1,7 +1,7 @@
 // Full-text search for questions and error messages. A question in either language finds the texts in both.
 
 import MiniSearch from "minisearch";
-import type { LanguageCode } from "../app/router.ts";
+import type { LanguageCode } from "../addresses/place.ts";
 import { type SearchDocument, searchDocuments, type Sources } from "./documents.ts";
 import { ERROR_MESSAGES } from "./error_messages.ts";
 import { flagEntries } from "./flags.ts";

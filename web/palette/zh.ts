@@ -1,6 +1,6 @@
 // The texts of the list of everything, in Chinese.
 
-import { extraLabels } from "../app/extras.ts";
+import { extraLabels } from "../extras.ts";
 import type { PaletteStrings } from "./en.ts";
 
 export const paletteZh: PaletteStrings = {

@@ -4,15 +4,15 @@ import type { Language } from "#core/base/language.ts";
 import { onMount } from "svelte";
 import { GLOSSARY_PATH, plainPath } from "../addresses/plain.ts";
 import BrandMark from "../kit/BrandMark.svelte";
-import { download } from "../kit/download.ts";
+import { download } from "../base/download.ts";
 import EarlyText from "../kit/EarlyText.svelte";
 import IconButton from "../kit/IconButton.svelte";
 import { isChord, shortcutKey } from "../kit/shortcuts.ts";
-import { remember, storedSetting } from "../kit/stored_settings.ts";
-import { applyTheme, nextTheme, THEME_ICONS, type ThemeName, themeNamed } from "../kit/theme.ts";
-import type { PageName } from "../app/router.ts";
+import { remember, storedSetting } from "../base/stored_settings.ts";
+import { applyTheme, nextTheme, THEME_ICONS, type ThemeName, themeNamed } from "../base/theme.ts";
+import type { PageName } from "../addresses/place.ts";
 import type { Strings } from "../text/en.ts";
-import SiteNav from "../app/shell/SiteNav.svelte";
+import SiteNav from "../shell/SiteNav.svelte";
 
 interface Props {
   readonly language: Language;

@@ -2,7 +2,7 @@
 
 import { hydrate } from "svelte";
 import FaultToleranceTable from "../pages/sizing/table/FaultToleranceTable.svelte";
-import { hashOf } from "../app/router.ts";
+import { hashOf } from "../addresses/place.ts";
 
 export function hydrateTable(target: HTMLElement): void {
   const app = target.dataset["app"]!;

@@ -1,7 +1,7 @@
 // The page's texts in English. Present tense; the member, then the cause, then the effect; at most 20 words;
 // digits for counts. `zh.ts` has the same shape, which the type checker enforces.
 
-import { extraLabels } from "../app/extras.ts";
+import { extraLabels } from "../extras.ts";
 import type { HostingProblem } from "#workers/browser/cluster.ts";
 import { ENGLISH } from "#core/cluster/sentences/sentences_en.ts";
 import { eventText } from "./event_text.ts";

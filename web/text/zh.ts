@@ -2,7 +2,7 @@
 // 法定人数、成员、学习者、日志、日志条目、提交、退位、网络分区。英文词只在第一次出现时放在括号里。
 // tests/web/text/chinese_terms_test.ts 列出不再使用的词。
 
-import { extraLabels } from "../app/extras.ts";
+import { extraLabels } from "../extras.ts";
 import { CHINESE } from "#core/cluster/sentences/sentences_zh.ts";
 import { eventText } from "./event_text.ts";
 import { offlineZh } from "../offline/zh.ts";

@@ -6,7 +6,7 @@
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
-import { BUNDLES, type Manifest, manifestPath, ROOT, stampOf } from "./stamps.js";
+import { BUNDLES, type Manifest, manifestPath, ROOT, stampOf } from "../command/stamps.js";
 
 /** A process may still need the parts of a bundle that has been replaced. */
 const RETENTION_MS = 24 * 60 * 60 * 1000;

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import type { Plugin } from "rolldown";
 import type { Assets, DenoCommand } from "#core/base/extra.ts";
-import { ROOT } from "./stamps.js";
+import { ROOT } from "../command/stamps.js";
 
 /**
  * Rolldown's `input`: the source file for each name of an output file. Parts are further entry points that the

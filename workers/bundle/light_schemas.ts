@@ -1,7 +1,7 @@
 // Leaves the protobuf library's own schemas out of a bundle until they are used.
 
 import type { Plugin } from "rolldown";
-import { ROOT } from "./stamps.js";
+import { ROOT } from "../command/stamps.js";
 
 /**
  * On load, the protobuf library builds descriptors for google.protobuf.Any and Struct, which no etcd message

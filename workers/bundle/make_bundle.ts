@@ -9,7 +9,7 @@ import { type Bundle, storeBundle } from "./bundle_store.ts";
 import { assetSources, copyAssets, entriesOf } from "./command_files.ts";
 import { LIGHT_SCHEMAS } from "./light_schemas.ts";
 import { keepOneMappingPerLine } from "./source_map.ts";
-import { BUNDLES, bundleUpToDate, ROOT } from "./stamps.js";
+import { BUNDLES, bundleUpToDate, ROOT } from "../command/stamps.js";
 
 /** An edit of these outdates every bundle: they hold compiler settings, Rolldown's version and the commands. */
 const SETTINGS_FILES = [

@@ -226,7 +226,7 @@ export const TASKS = {
   "raft-testdata": devTool("run -R -E=FLOTILLA_ETCD_RAFT tests/raft_testdata/main.ts"),
   scenarios: devTool("run -R -W=tests/scenarios tests/scenarios/main.ts"),
   lessons: {
-    entry: "workers/command/site/lessons.js",
+    entry: "workers/command/lessons.js",
     runs: ["deno", "run", "-A", "tests/lessons/check.ts"],
   },
   gallery: devTool("run -R=core -W=core/cluster/timeline/gallery tests/gallery/main.ts"),
@@ -237,7 +237,7 @@ export const TASKS = {
   coverage: devTool("run -A tests/runner/coverage.ts"),
   wander: { ...devTool("run -A tests/web/monkey/wander.ts"), env: { NODE_ENV: "development" } },
   lighthouse: devTool("run -A tests/bench/lighthouse.ts"),
-  release: devTool("run -A workers/command/build/release.ts"),
+  release: devTool("run -A workers/build/release.ts"),
   proto: { runs: ["sh", "core/member/wire/proto/generate.sh"] },
   "install:page": { installs: "page" },
   "install:tests": { installs: "tests" },
@@ -271,7 +271,7 @@ function withOwnPermissions([name, { permissions }]) {
 export function viteArguments(task) {
   // V8's optimizing compiler costs more CPU than it saves while the development server starts.
   const v8Flags = task === "play" ? ["--v8-flags=--no-turbofan,--min-semi-space-size=64"] : [];
-  return ["run", "-A", ...v8Flags, "workers/command/build/vite_task.ts", task];
+  return ["run", "-A", ...v8Flags, "workers/build/vite_task.ts", task];
 }
 
 /**

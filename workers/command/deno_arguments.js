@@ -2,7 +2,7 @@
 // Turns a row of the command table into the arguments of `deno run`. They work from any folder.
 
 import { spawnSync } from "node:child_process";
-import { bundleUpToDate } from "../bundle/stamps.js";
+import { bundleUpToDate } from "./stamps.js";
 import { COMMAND_NAMES, commandNamed } from "./commands.js";
 import { isCheckout, pathOf } from "./project.js";
 

@@ -1,5 +1,5 @@
 // @ts-check
-// The extras that the command line offers. web/app/extras.ts lists them for the page.
+// The extras that the command line offers. web/extras.ts lists them for the page.
 
 import game from "../../extras/game/extra.js";
 import graders from "../../extras/graders/extra.js";

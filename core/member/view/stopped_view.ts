@@ -3,7 +3,7 @@
 
 import type { DiskImage } from "../../base/disk.ts";
 import { recover } from "../wal/wal_reader.ts";
-import { entryCaption } from "./entry_labels.ts";
+import { entryCaption } from "../facts/entry_labels.ts";
 import { LOG_CELLS_MAX, type LogCell, type MemberView } from "./view.ts";
 
 const SEGMENT_BYTES_MAX = 2 ** 26;

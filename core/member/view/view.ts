@@ -3,7 +3,7 @@
 import type { ClusterId, LogIndex, MemberId, Revision, Term } from "../../base/ids.ts";
 import type { ConfState, EntryKind, Role } from "../raft/types.ts";
 import type { MemberInfo } from "../io.ts";
-import type { EntryDetails } from "./entry_details.ts";
+import type { EntryCaption } from "../facts/entry_labels.ts";
 
 /** The role as it is shown: a learner is a follower without a vote. */
 export type ShownRole = Role | "learner";
@@ -11,22 +11,12 @@ export type ShownRole = Role | "learner";
 /** How safe an entry is, judged by this member's state alone. */
 export type EntrySafety = "memory" | "disk" | "committed" | "applied";
 
-export interface LogCell {
+export interface LogCell extends EntryCaption {
   readonly index: LogIndex;
   readonly term: Term;
   readonly kind: EntryKind;
-  /** A few characters: "x=7", "del x", "txn", "no-op", "+n4". */
-  readonly label: string;
   readonly safety: EntrySafety;
-  /** Only for an entry that a member writes by itself. A client's key can have any label. */
-  readonly internal?: InternalEntry;
-  /** Set only if the label is incomplete. */
-  readonly details?: EntryDetails;
 }
-
-export type InternalEntry =
-  | { readonly kind: "noOp" | "clusterVersion" }
-  | { readonly kind: "publish"; readonly name: string };
 
 export interface PeerProgress {
   readonly peer: MemberId;

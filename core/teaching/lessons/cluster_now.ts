@@ -2,7 +2,7 @@
 
 import type { MemberId } from "../../base/ids.ts";
 import { siteOf } from "../../cluster/sites/sites.ts";
-import type { ClusterNow, MemberNow } from "./course/lesson_events.ts";
+import type { ClusterNow, MemberNow } from "./lesson_events.ts";
 import type { ScriptCluster } from "./script_cluster.ts";
 
 /** The current state of the cluster. Read it before the run continues. */

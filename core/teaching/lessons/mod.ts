@@ -2,8 +2,8 @@
 
 export { describeEvent, type EventContext } from "../../cluster/sentences/describe_event.ts";
 export { playScenario } from "./play.ts";
-export { conditionError, conditionUsages } from "./course/condition_table.ts";
-export type { LessonEvent, LessonMoment } from "./course/lesson_events.ts";
+export { conditionError, conditionUsages } from "./conditions/condition_table.ts";
+export type { LessonEvent, LessonMoment } from "./lesson_events.ts";
 export * from "./course/lesson.ts";
 export { playLesson } from "./course/lesson_play.ts";
 export { readGlossary } from "./course/glossary.ts";

@@ -3,8 +3,8 @@
 // grpc-proxy, it stays with a member that has only lost its leader.
 
 import type { MemberId } from "../../base/ids.ts";
-import type { ClientStreams } from "./scenario_commands/client_streams.ts";
-import type { LessonEvent, WatchNotice } from "./course/lesson_events.ts";
+import type { ClientStreams } from "./client_streams.ts";
+import type { LessonEvent, WatchNotice } from "./lesson_events.ts";
 
 /** The name of the proxy's own streams, which no client of a scenario can have. */
 export const PROXY_STREAM = "(proxy)";

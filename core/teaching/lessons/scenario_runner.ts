@@ -15,7 +15,7 @@ import {
   readRequest,
 } from "./scenario_commands/client_words.ts";
 import { CLUSTER_USAGE, readClusterPlan } from "./scenario_commands/cluster_words.ts";
-import type { LessonEvent, LessonMoment } from "./course/lesson_events.ts";
+import type { LessonEvent, LessonMoment } from "./lesson_events.ts";
 import { DATABASE_USAGES, runDatabaseCommand } from "./scenario_commands/database_words.ts";
 import { EXPECT_USAGE, expectation } from "./scenario_commands/expect_words.ts";
 import {

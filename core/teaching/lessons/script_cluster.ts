@@ -6,7 +6,7 @@ import type { ClientRequest } from "../../member/io.ts";
 import type { OperatorAction } from "../../cluster/actions/actions.ts";
 import type { SimSettings } from "../../cluster/sim/sim_settings.ts";
 import type { ClusterReader } from "../../cluster/sim/cluster_reader.ts";
-import type { LessonEvent } from "./course/lesson_events.ts";
+import type { LessonEvent } from "./lesson_events.ts";
 import { Journal } from "./journal.ts";
 import { MemberNames } from "./member_names.ts";
 import { ScriptProxy } from "./proxy.ts";

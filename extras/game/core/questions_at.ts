@@ -3,7 +3,7 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import type { Message } from "#core/member/raft/message.ts";
-import { entryLabel } from "#core/member/view/entry_labels.ts";
+import { entryLabel } from "#core/member/facts/entry_labels.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 import { type Facts, type Question, QUORUM } from "./question.ts";
 import type { Cell, Seat } from "./scene.ts";

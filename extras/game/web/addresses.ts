@@ -3,7 +3,7 @@
 
 import type { AskedDecision } from "../core/question.ts";
 import type { RoundName } from "../core/rounds.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 
 /** Path segments that are not round names: the lesson plan, and the projector view of `flotilla class`. */
 export const PLAN = "class";

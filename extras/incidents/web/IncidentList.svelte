@@ -1,7 +1,7 @@
 <script lang="ts">
 // All incidents in the order of their difficulty. What is solved has its time and its number of commands.
 import type { IncidentCase } from "../core/case.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import type { IncidentsStrings } from "./en.ts";
 import { records } from "./records.svelte.ts";
 import Sign from "#web/kit/Sign.svelte";

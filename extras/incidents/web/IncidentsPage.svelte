@@ -4,10 +4,10 @@
 import { onDestroy, untrack } from "svelte";
 import type { DrillReport } from "../core/report/report.ts";
 import { Explain, setExplain } from "#web/kit/prose/explain.svelte.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { incidentsEn } from "./en.ts";
 import { incidentsZh } from "./zh.ts";
-import TopBarContent from "#web/app/shell/TopBarContent.svelte";
+import TopBarContent from "#web/shell/TopBarContent.svelte";
 import { readReportFile } from "../core/report/report_file.ts";
 import { drillManager } from "./drill_manager.svelte.ts";
 import DrillScreen from "./DrillScreen.svelte";

@@ -10,7 +10,7 @@ import type { DrillReport } from "../core/report/report.ts";
 import { reportFileText } from "../core/report/report_file.ts";
 import Blocks from "#web/kit/prose/Blocks.svelte";
 import InlineText from "#web/kit/prose/InlineText.svelte";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { saveFile } from "#web/kit/save_file.ts";
 import type { IncidentsStrings } from "./en.ts";
 import DrillTimeline from "./DrillTimeline.svelte";

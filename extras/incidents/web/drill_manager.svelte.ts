@@ -3,7 +3,7 @@
 
 import type { IncidentCase } from "../core/case.ts";
 import { PageDrill, type SavedDrill } from "./page_drill.svelte.ts";
-import { storedList, storeList } from "#web/kit/tab_storage.ts";
+import { storedList, storeList } from "#web/base/tab_storage.ts";
 
 const KEPT = "flotilla.incidents.drills";
 

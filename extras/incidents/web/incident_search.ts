@@ -2,7 +2,7 @@
 
 import { plainText } from "#core/teaching/lessons/course/lesson_prose.ts";
 import { type ExtraSearch, type SearchDocument, textIn } from "#web/palette/documents.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import type { IncidentCase } from "../core/case.ts";
 
 export function incidentSearch(cases: readonly IncidentCase[]): ExtraSearch {

@@ -1,6 +1,6 @@
 <script lang="ts">
 // Under the code: how to leave the editor by keyboard, and the code as a file or a link.
-import { hashOf, inLanguage } from "#web/app/router.ts";
+import { hashOf, inLanguage } from "#web/addresses/place.ts";
 import { saveFile } from "#web/kit/save_file.ts";
 import type { WriteStrings } from "./en.ts";
 import { CODE_LINK_LENGTH_MAX, codeQuery } from "./code_link.ts";

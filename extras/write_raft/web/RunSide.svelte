@@ -3,7 +3,7 @@
 // the playground. A narrow screen has room for the failing run alone.
 import type { WriteStrings } from "./en.ts";
 import LogMatrix from "#web/watch/parts/log/LogMatrix.svelte";
-import Notice from "#web/app/shell/Notice.svelte";
+import Notice from "#web/shell/Notice.svelte";
 import Stage from "#web/watch/parts/stage/Stage.svelte";
 import ComparedStages from "#web/watch/layout/ComparedStages.svelte";
 import EventTrack from "#web/watch/parts/playback/EventTrack.svelte";

@@ -1,6 +1,6 @@
 <script lang="ts">
 // At the foot of the code: Run, or the running search with its progress and Stop.
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import type { WriteStrings } from "./en.ts";
 import Kbd from "#web/kit/Kbd.svelte";
 import type { Trial } from "./trial.svelte.ts";

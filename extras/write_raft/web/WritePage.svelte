@@ -1,7 +1,7 @@
 <script module lang="ts">
 import { OWN_CLUSTER, WHOLE } from "./addresses.ts";
 import type { LoadedPage } from "#web/app/router.svelte.ts";
-import type { Place } from "#web/app/router.ts";
+import type { Place } from "#web/addresses/place.ts";
 import type { Session } from "#web/watch/state/session.ts";
 import { installCodeHost } from "../jobs/code_host.ts";
 import { OwnCluster } from "./own_cluster.ts";
@@ -41,7 +41,7 @@ export async function load({ path }: Place, session: Session): Promise<Partial<L
 import { MILESTONES } from "../core/whole_algorithm/milestones/mod.ts";
 import { writeEn, type WriteStrings } from "./en.ts";
 import { writeZh } from "./zh.ts";
-import TopBarContent from "#web/app/shell/TopBarContent.svelte";
+import TopBarContent from "#web/shell/TopBarContent.svelte";
 import OwnClusterPage from "./OwnClusterPage.svelte";
 import ExerciseScreen from "./ExerciseScreen.svelte";
 import { exercises, mistakes, whole } from "virtual:write-raft";

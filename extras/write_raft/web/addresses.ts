@@ -1,7 +1,7 @@
 // Write Raft's URLs: `#/write/KEY` for an exercise, and `#/write/raft/2` for a milestone of the full
 // algorithm.
 
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 
 /** The path segment of the full algorithm. */
 export const WHOLE = "raft";

@@ -3,7 +3,7 @@
 import { create, toBinary } from "@bufbuild/protobuf";
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
-import { entryLabel } from "#core/member/view/entry_labels.ts";
+import { entryLabel } from "#core/member/facts/entry_labels.ts";
 import { RequestSchema } from "#core/member/wire/gen/etcdserver_pb.ts";
 
 Deno.test("the log view labels the reads that etcd 3.4 proposes for its health check", () => {

@@ -7,7 +7,7 @@
 import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
 import type { SimEvent } from "#core/cluster/sim/event_queue.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
-import { start } from "#web/app/start.ts";
+import { start } from "#web/start/start.ts";
 import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 
 interface Scene {

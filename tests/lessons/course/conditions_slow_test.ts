@@ -10,7 +10,7 @@ import {
   ScenarioRunner,
 } from "#core/teaching/lessons/mod.ts";
 import { readCourse } from "#lessons/course.ts";
-import { openCondition } from "#core/teaching/lessons/course/condition_table.ts";
+import { openCondition } from "#core/teaching/lessons/conditions/condition_table.ts";
 
 /**
  * Whether these commands make the condition true. Those before `|` are the set-up, which the condition does

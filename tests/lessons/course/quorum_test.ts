@@ -1,7 +1,7 @@
 // Lessons count a quorum as Raft does.
 
 import assert from "node:assert/strict";
-import { haveQuorum } from "#core/teaching/lessons/course/lesson_events.ts";
+import { haveQuorum } from "#core/teaching/lessons/lesson_events.ts";
 
 Deno.test("under joint consensus, a side needs a majority of the old voters and of the new", () => {
   const [voters, oldVoters] = [["c", "d", "e"], ["a", "b", "c"]];

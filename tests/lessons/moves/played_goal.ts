@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { AccountBuilder } from "#core/cluster/account/account.ts";
 import { parseScenario, RecordedRun, ScenarioRunner } from "#core/teaching/lessons/mod.ts";
-import { Attempt, type Turn } from "#core/teaching/lessons/moves/attempt.ts";
+import { Attempt, type Turn } from "#core/teaching/lessons/course/attempt.ts";
 import { readCourse } from "#lessons/course.ts";
 import { lessonNameOf } from "#web/addresses/lessons.ts";
 import { movesEn } from "#web/pages/lessons/moves/en.ts";

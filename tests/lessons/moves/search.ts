@@ -2,7 +2,7 @@
 // reached, the hints must end the step.
 
 import assert from "node:assert/strict";
-import { type AttemptState, type Turn, withoutLastMove } from "#core/teaching/lessons/moves/attempt.ts";
+import { type AttemptState, type Turn, withoutLastMove } from "#core/teaching/lessons/course/attempt.ts";
 import { factsOf, judge } from "./oracle.ts";
 import { PlayedGoal } from "./played_goal.ts";
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { planOf } from "#core/cluster/sim/sim_settings.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
-import { entryLabel } from "#core/member/view/entry_labels.ts";
+import { entryLabel } from "#core/member/facts/entry_labels.ts";
 import { parseScenario, RecordedRun, RunReporter, ScenarioRunner } from "#core/teaching/lessons/mod.ts";
 import { FilmRecorder } from "#core/teaching/lessons/scene/film.ts";
 import { FilmedRun } from "#core/teaching/lessons/scene/filmed_run.ts";

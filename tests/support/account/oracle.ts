@@ -2,7 +2,7 @@
 // states, as drawn and as replayed from their inputs. It reads no trace event and no code of the account.
 
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
-import { entryLabel } from "#core/member/view/entry_labels.ts";
+import { entryLabel } from "#core/member/facts/entry_labels.ts";
 import { recover } from "#core/member/wal/wal_reader.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
 import { check } from "./claims.ts";

@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "vite";
-import { stampOf } from "#workers/bundle/stamps.js";
+import { stampOf } from "../../../workers/command/stamps.js";
 
 export interface Bundle {
   /** Declares `entries`: a function for the page, and one for the path of each worker. */

@@ -9,7 +9,7 @@ import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 import { clientUrlsOf } from "#core/cluster/identity.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { putRequest, rangeRequest } from "#core/member/kv/requests.ts";
-import { entryLabel } from "#core/member/view/entry_labels.ts";
+import { entryLabel } from "#core/member/facts/entry_labels.ts";
 import { additionTo } from "#workers/browser/leader_requests.ts";
 import { eventOf, nameIn } from "#workers/browser/simulated/sim_events.ts";
 import { newcomersIn, placesIn } from "#workers/browser/simulated/sim_picture.ts";

@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
-import { isAbortError } from "#web/kit/abortable.ts";
+import { isAbortError } from "#web/base/abortable.ts";
 import { type AddressBar, type LoadedPage, Router, type Scope } from "#web/app/router.svelte.ts";
-import { hashOf, type Place } from "#web/app/router.ts";
+import { hashOf, type Place } from "#web/addresses/place.ts";
 import { StageLock } from "#web/watch/state/stage_lock.svelte.ts";
 import { Player } from "#web/watch/state/player/player.svelte.ts";
 import type { StageOwner } from "#web/watch/model/lane.ts";

@@ -2,7 +2,7 @@
 // The top bar while the page below it changes.
 
 import assert from "node:assert/strict";
-import { hashOf, PAGE_NAMES } from "#web/app/router.ts";
+import { hashOf, PAGE_NAMES } from "#web/addresses/place.ts";
 import { pageTest } from "../../support/in_process.ts";
 import { expect } from "../../support/shown.ts";
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
 import { deleteRangeRequest, prefixEnd, putRequest, txnRequest } from "#core/member/kv/requests.ts";
-import { requestCaption } from "#core/member/view/entry_labels.ts";
+import { requestCaption } from "#core/member/facts/entry_labels.ts";
 import { cellText, cellUnits } from "#web/watch/drawings/log/cell_words.ts";
 import { logEn } from "#web/watch/drawings/log/en.ts";
 import { commandOf } from "#web/watch/model/entry_command.ts";

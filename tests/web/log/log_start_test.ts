@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
 import { memberId } from "#core/base/ids.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
-import { entryCaption } from "#core/member/view/entry_labels.ts";
+import { entryCaption } from "#core/member/facts/entry_labels.ts";
 import { encodeLogCommand, type LogRequest } from "#core/member/wire/request_codec.ts";
 import type { LogCell } from "#core/member/view/view.ts";
 import { lastBootstrapIndex } from "#core/member/view/setup.ts";

@@ -1,7 +1,7 @@
 // The state of a terminal's input line, with command history and completion.
 
 import { type Completion, plainWords } from "#core/etcd/ctl/mod.ts";
-import { storedList, storeList } from "../tab_storage.ts";
+import { storedList, storeList } from "../../base/tab_storage.ts";
 
 const HISTORY_MAX = 200;
 const FOUND_MAX = 8;

@@ -1,6 +1,6 @@
 <script module lang="ts">
 // The attachment outlives a visit to another page: the page keeps polling, and keeps what it has received.
-import { Attachment, setAttachment } from "./connection/attachment.svelte.ts";
+import { Attachment, setAttachment } from "./attachment.svelte.ts";
 import { AttachActions } from "./attach_actions.ts";
 import { untrack } from "svelte";
 import { afterIntro } from "#web/watch/layout/after_intro.svelte.ts";
@@ -13,7 +13,7 @@ import type { Language } from "#core/base/language.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { setWords, TEXTS, Words } from "./words.svelte.ts";
 import type { LoadedPage } from "#web/app/router.svelte.ts";
-import type { Place } from "#web/app/router.ts";
+import type { Place } from "#web/addresses/place.ts";
 import type { Session } from "#web/watch/state/session.ts";
 
 const attachment = new Attachment();
@@ -76,9 +76,9 @@ $effect.root(() => {
 <script lang="ts">
 // The live view of a cluster that runs elsewhere, or the form that connects to one.
 import LiveView from "./stage/LiveView.svelte";
-import ConnectForm from "./connection/ConnectForm.svelte";
+import ConnectForm from "./panels/ConnectForm.svelte";
 import { type Endpoint, hostOf } from "./connection/endpoints.ts";
-import { LocalControl } from "./connection/local_control.svelte.ts";
+import { LocalControl } from "./local/local_control.svelte.ts";
 import type { Login } from "./connection/login.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The card of a classic scenario ("moment"): a picture, a title and one sentence. The whole card is a link.
 import type { Moment } from "#core/cluster/timeline/classic_scenarios/mod.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import type { MomentsStrings, MomentWords } from "./en.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 

@@ -1,6 +1,6 @@
 <script module lang="ts">
 import type { LoadedPage } from "#web/app/router.svelte.ts";
-import { hashOf, type Place } from "#web/app/router.ts";
+import { hashOf, type Place } from "#web/addresses/place.ts";
 import { classicScenarioQuery } from "./open_moment.ts";
 
 export async function load({ path: [slug] }: Place): Promise<Partial<LoadedPage>> {

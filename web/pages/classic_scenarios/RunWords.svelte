@@ -3,7 +3,7 @@
 // long as the run is open.
 import { momentsEn } from "./en.ts";
 import { momentsZh } from "./zh.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { examHash } from "../../addresses/exam.ts";
 import { type Lane, rootOf } from "#web/watch/model/lane.ts";
 import { getPage } from "#web/app/page.svelte.ts";

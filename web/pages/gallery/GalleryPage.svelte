@@ -3,10 +3,10 @@
 // that one.
 import { BROKEN_RULES, type BrokenRuleGroup, brokenRuleOf } from "#core/cluster/broken_rules.ts";
 import { galleryRecord } from "#core/cluster/timeline/gallery/mod.ts";
-import { hashOf, PAGE_NAMES } from "#web/app/router.ts";
+import { hashOf, PAGE_NAMES } from "#web/addresses/place.ts";
 import { galleryEn, type GalleryStrings } from "./en.ts";
 import { galleryZh } from "./zh.ts";
-import TopBarContent from "#web/app/shell/TopBarContent.svelte";
+import TopBarContent from "#web/shell/TopBarContent.svelte";
 import { visitorsGuesses } from "./guesses.svelte.ts";
 import RuleOpen from "./RuleOpen.svelte";
 import RuleRow from "./RuleRow.svelte";

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Above the two stages: the rule that is switched off, and the visitor's guess.
 import { BROKEN_RULES, type BrokenRuleKey, brokenRuleOf } from "#core/cluster/broken_rules.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { galleryEn } from "./en.ts";
 import { galleryZh } from "./zh.ts";

@@ -7,7 +7,7 @@ import { galleryFile, type GalleryRecord } from "#core/cluster/timeline/gallery/
 import { type Still, stillOf } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import MomentStill from "../../kit/MomentStill.svelte";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import type { GalleryStrings } from "./en.ts";
 import { visitorsGuesses } from "./guesses.svelte.ts";
 import RuleCode from "./RuleCode.svelte";

@@ -3,7 +3,7 @@
 // it.
 import type { BrokenRule } from "#core/cluster/broken_rules.ts";
 import type { GalleryRecord } from "#core/cluster/timeline/gallery/mod.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import type { GalleryStrings } from "./en.ts";
 import { GLYPHS } from "./glyphs.ts";
 import Sign from "../../kit/Sign.svelte";

@@ -3,7 +3,7 @@
 import { pageToVisit } from "#core/teaching/lessons/mod.ts";
 import InlineText from "../../kit/prose/InlineText.svelte";
 import { setupHash } from "../setup/sections.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
 import type { LessonSession } from "./lesson_session.svelte.ts";

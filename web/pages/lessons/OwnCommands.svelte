@@ -2,7 +2,7 @@
 // The commands that run the reader's design on their computer, and how to get the program that they need.
 import type { Block } from "#core/teaching/lessons/mod.ts";
 import { COMMAND, IS_INSTALLED } from "#web/app/program.ts";
-import GetFlotilla from "#web/app/shell/GetFlotilla.svelte";
+import GetFlotilla from "#web/shell/GetFlotilla.svelte";
 import Blocks from "#web/kit/prose/Blocks.svelte";
 import type { LearnStrings } from "./en.ts";
 

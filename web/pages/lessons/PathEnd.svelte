@@ -5,7 +5,7 @@ import { course } from "virtual:lessons";
 import { COURSE_PATH, type Lesson } from "#core/teaching/lessons/mod.ts";
 import { lessonHash } from "#web/addresses/lessons.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { setupHash } from "../setup/sections.ts";
 import type { LearnStrings } from "./en.ts";
 import OwnCommands from "./OwnCommands.svelte";

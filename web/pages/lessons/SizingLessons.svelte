@@ -1,7 +1,7 @@
 <script lang="ts">
 // The lessons on sizing alone, as the third part of the Sizing pages.
 import { course } from "virtual:lessons";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import SizingNav from "../sizing/SizingNav.svelte";
 import type { LearnStrings } from "./en.ts";

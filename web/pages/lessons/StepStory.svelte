@@ -70,7 +70,7 @@ const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(
   {:else}<Blocks blocks={isUnfolded ? words.after : words.after.slice(0, 1)} />{/if}
   {#if isUnfolded}
     {#if step.board?.kind === "history"}
-      <Lazy load={() => import("../../puzzles/OwnPoints.svelte")}>
+      <Lazy load={() => import("../../watch/parts/drawers/OwnPoints.svelte")}>
         {#snippet children(OwnPoints)}<OwnPoints key={step.board!.name} />{/snippet}
       </Lazy>
     {/if}

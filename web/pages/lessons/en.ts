@@ -1,7 +1,7 @@
 // The texts around the lessons in English, loaded on demand. `zh.ts` has the same shape. The text of
 // each lesson is in the lesson's folder.
 
-import { extraLabels } from "#web/app/extras.ts";
+import { extraLabels } from "#web/extras.ts";
 import { sceneEn } from "./picture/en.ts";
 import { movesEn } from "./moves/en.ts";
 import { yourTurnEn } from "./your_turn/en.ts";

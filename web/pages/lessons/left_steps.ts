@@ -1,7 +1,7 @@
 // How the reader left each step while this page was open, so that Back returns to the same screen.
 
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
-import type { Turn } from "#core/teaching/lessons/moves/attempt.ts";
+import type { Turn } from "#core/teaching/lessons/course/attempt.ts";
 import type { LessonView } from "./lesson_view.ts";
 
 export interface LeftStep {

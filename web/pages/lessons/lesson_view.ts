@@ -1,7 +1,7 @@
 // The state that a lesson shows: plain data, created anew after each change.
 
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
-import type { AttemptState } from "#core/teaching/lessons/moves/attempt.ts";
+import type { AttemptState } from "#core/teaching/lessons/course/attempt.ts";
 import type {
   Goal,
   LessonPhase,

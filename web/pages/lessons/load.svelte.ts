@@ -5,9 +5,9 @@ import { EXAM_SLUG } from "../../addresses/exam.ts";
 import { lessonNamed } from "../../addresses/lessons.ts";
 import { EXPLAIN_SLUG, SHEET_SLUG } from "../../addresses/revise.ts";
 import { YOUR_TURN } from "../../addresses/your_turn.ts";
-import { download } from "../../kit/download.ts";
+import { download } from "../../base/download.ts";
 import type { LoadedPage, Part } from "#web/app/router.svelte.ts";
-import type { Place } from "#web/app/router.ts";
+import type { Place } from "#web/addresses/place.ts";
 import type { Session } from "#web/watch/state/session.ts";
 import { CourseProgress } from "./progress.svelte.ts";
 

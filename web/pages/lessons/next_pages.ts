@@ -1,7 +1,7 @@
 // Suggests related challenges and pages at the end of a lesson.
 
 import { type Lesson } from "#core/teaching/lessons/mod.ts";
-import { hashOf, PAGE_NAMES } from "#web/app/router.ts";
+import { hashOf, PAGE_NAMES } from "#web/addresses/place.ts";
 import { lessonHash } from "../../addresses/lessons.ts";
 import { setupHash } from "../setup/sections.ts";
 

@@ -3,7 +3,7 @@
 import { type Lesson, OWN_CLUSTER } from "#core/teaching/lessons/course/lesson.ts";
 import { withDesign } from "#core/teaching/lessons/course/own_design.ts";
 import type { Scope } from "#web/app/router.svelte.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import type { Session } from "#web/watch/state/session.ts";
 import { LESSON_END, lessonNameOf, stepNamed } from "../../addresses/lessons.ts";
 import { LessonSession } from "./lesson_session.svelte.ts";

@@ -1,6 +1,6 @@
 // 课程页面的中文文本，随页面一起加载；结构与 `en.ts` 相同。课程本身的文字在各自的文件夹里。
 
-import { extraLabels } from "#web/app/extras.ts";
+import { extraLabels } from "#web/extras.ts";
 import { startZh } from "./start/zh.ts";
 import type { LearnStrings } from "./en.ts";
 import { sceneZh } from "./picture/zh.ts";

@@ -5,7 +5,7 @@ import type { BrokenRuleKey } from "#core/cluster/broken_rules.ts";
 import type { Act } from "#core/teaching/possible/story.ts";
 import type { Picture } from "#core/teaching/possible/picture.ts";
 import type { PossibleSentences } from "#core/teaching/possible/sentences.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import type { PossibleStrings } from "./en.ts";
 import Icon from "../../kit/Icon.svelte";
 import { type Drawing, SEARCH_SECONDS } from "./drawing.svelte.ts";

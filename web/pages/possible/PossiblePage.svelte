@@ -7,7 +7,7 @@ import { MEMBERS_MAX, type Picture, pictureText } from "#core/teaching/possible/
 import { POSSIBLE_EN } from "#core/teaching/possible/sentences_en.ts";
 import { POSSIBLE_ZH } from "#core/teaching/possible/sentences_zh.ts";
 import { EXAM_HASH } from "../../addresses/exam.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { getSession } from "#web/watch/state/session.ts";
 import { possibleEn } from "./en.ts";
 import { possibleZh } from "./zh.ts";

@@ -4,7 +4,7 @@ import type { Picture } from "#core/teaching/possible/picture.ts";
 import { storyRun } from "#core/teaching/possible/story_run.ts";
 import type { Act } from "#core/teaching/possible/story.ts";
 import type { Scope } from "#web/app/router.svelte.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import type { Session } from "#web/watch/state/session.ts";
 import { paused } from "#web/watch/state/sharing/open_run.ts";
 import StoryCard from "./StoryCard.svelte";

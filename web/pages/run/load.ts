@@ -1,8 +1,8 @@
 // The playground with a recorded run: `#/run?…` holds a run, and `#/run?g=…` names a rule of the gallery.
 
-import { download } from "../../kit/download.ts";
+import { download } from "../../base/download.ts";
 import type { Scope } from "#web/app/router.svelte.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import type { Session } from "#web/watch/state/session.ts";
 
 export async function loadRunLink(query: URLSearchParams, session: Session): Promise<(scope: Scope) => void> {

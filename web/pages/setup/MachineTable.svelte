@@ -2,7 +2,7 @@
 // The machines with their addresses, and the ids that etcd's own rule derives from them. Problems with a
 // machine are listed below the table, each by its consequence.
 import { type SetupMachine, setupSentence, type SetupWarning } from "#core/etcd/setup/mod.ts";
-import type { LanguageCode } from "#web/app/router.ts";
+import type { LanguageCode } from "#web/addresses/place.ts";
 import type { SetupStrings } from "./en.ts";
 import { FIELD_LENGTH_MAX } from "./form.ts";
 import { getSetup } from "./setup.svelte.ts";

@@ -2,7 +2,7 @@
 // The release, and the flags that all members share. Sizing chooses their values.
 import { tuningFlags } from "#core/etcd/setup/flags.ts";
 import { isSupported, SETUP_RELEASES } from "#core/etcd/setup/mod.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import type { SetupStrings } from "./en.ts";
 import { getSetup } from "./setup.svelte.ts";
 import { sizingQuery } from "./sizing_link.ts";

@@ -1,10 +1,10 @@
 <script lang="ts">
 // The first steps on the visitor's own machine.
-import GetFlotilla from "#web/app/shell/GetFlotilla.svelte";
+import GetFlotilla from "#web/shell/GetFlotilla.svelte";
 import { COMMAND } from "#web/app/program.ts";
 import CodeText from "../../kit/CodeText.svelte";
 import CopyBlock from "../../kit/CopyBlock.svelte";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { panelStrings } from "../../text/panels.ts";
 import type { SetupStrings } from "./en.ts";

@@ -1,5 +1,5 @@
 <script module lang="ts">
-import type { Place } from "#web/app/router.ts";
+import type { Place } from "#web/addresses/place.ts";
 import { FIRST_FORM, formToQuery } from "./form.ts";
 import { type Section, SECTIONS, setupHash } from "./sections.ts";
 

@@ -1,7 +1,7 @@
 // Hands generated files to "Will it start?". They travel in memory, since they may hold secrets.
 
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
-import { EXTRA_PAGE_NAMES, hashOf } from "#web/app/router.ts";
+import { EXTRA_PAGE_NAMES, hashOf } from "#web/addresses/place.ts";
 
 interface FilesToCheck {
   readonly text: string;

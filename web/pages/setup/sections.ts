@@ -1,6 +1,6 @@
 // The setup page's sections, and their addresses.
 
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 
 export const SECTIONS = ["quick", "machines"] as const;
 export type Section = (typeof SECTIONS)[number];

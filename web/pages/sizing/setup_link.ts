@@ -7,7 +7,7 @@ import type { Description } from "#core/teaching/sizing/model/description.ts";
 import { tuningOf } from "#core/teaching/sizing/model/workload.ts";
 import { timeoutsOf } from "#core/teaching/sizing/timeouts.ts";
 import { tuningQuery } from "../../addresses/setup.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { queryOf } from "./link.ts";
 
 export function setupHash(description: Description): string {

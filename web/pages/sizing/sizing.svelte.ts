@@ -10,7 +10,7 @@ import {
   roundTripsAfterTyping,
   roundTripsMeant,
 } from "#core/teaching/sizing/model/round_trips.ts";
-import { TypedSites } from "./description/typed_sites.svelte.ts";
+import { TypedSites } from "./typed_sites.svelte.ts";
 import {
   fieldsIn,
   ignoredIn,

@@ -10,7 +10,7 @@ import CopyBlock from "../../kit/CopyBlock.svelte";
 import { restoreCommands, type RestoreProgram } from "./restore_command.ts";
 import type { SnapshotView } from "./snapshot.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import { playWith } from "#web/app/play_with.ts";
+import { playWith } from "#web/pages/play_with.ts";
 
 interface Props {
   readonly view: SnapshotView;

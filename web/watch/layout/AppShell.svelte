@@ -2,7 +2,7 @@
 // The page from 800 px on: the top bar, a column of words beside the picture, the time bar and the drawers.
 import type { Snippet } from "svelte";
 import { getPage } from "#web/app/page.svelte.ts";
-import TopBarContent from "#web/app/shell/TopBarContent.svelte";
+import TopBarContent from "#web/shell/TopBarContent.svelte";
 import Boundary from "#web/kit/Boundary.svelte";
 import Lazy from "#web/kit/Lazy.svelte";
 import FirstRunFoot from "./FirstRunFoot.svelte";

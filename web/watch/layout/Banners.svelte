@@ -25,7 +25,7 @@ const failure = $derived(siteViewFailure(display.topology));
 {/if}
 {#if banner}<banner.component {...banner.props} />{/if}
 {#if display.frame.plan.literal}
-  <Lazy load={() => import("#web/puzzles/VoterLists.svelte")}>
+  <Lazy load={() => import("#web/watch/parts/voter_lists/VoterLists.svelte")}>
     {#snippet children(VoterLists)}<VoterLists />{/snippet}
   </Lazy>
 {/if}

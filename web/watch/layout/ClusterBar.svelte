@@ -3,7 +3,7 @@
 import { getSession } from "../state/session.ts";
 import IconButton from "#web/kit/IconButton.svelte";
 import QuorumMeter from "../parts/headline/QuorumMeter.svelte";
-import TopBarContent from "#web/app/shell/TopBarContent.svelte";
+import TopBarContent from "#web/shell/TopBarContent.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { afterIntro } from "./after_intro.svelte.ts";
 

@@ -6,7 +6,7 @@ import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { Lane } from "../model/lane.ts";
 import BesideStage from "./BesideStage.svelte";
 import LogMatrix from "../parts/log/LogMatrix.svelte";
-import Notice from "#web/app/shell/Notice.svelte";
+import Notice from "#web/shell/Notice.svelte";
 import Stage from "../parts/stage/Stage.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The headline, the stage, the log and the actions. The log is beside the stage, or under it in a narrow window.
 import { getPage } from "#web/app/page.svelte.ts";
-import Notice from "#web/app/shell/Notice.svelte";
+import Notice from "#web/shell/Notice.svelte";
 import Boundary from "#web/kit/Boundary.svelte";
 import type { StageForm } from "#web/kit/geometry/ring_layout.ts";
 import FirstRun from "../parts/intro/FirstRun.svelte";

@@ -1,6 +1,6 @@
 // Downloads the rest of the playground while the intro is on screen, so that the first paint need not wait.
 
-import { download } from "#web/kit/download.ts";
+import { download } from "#web/base/download.ts";
 import { wordTools } from "../parts/stage/word_tools.svelte.ts";
 
 class AfterIntro {

@@ -2,9 +2,8 @@
 
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { entryLabel } from "#core/cluster/frame/reading.ts";
-import type { EntryDetails } from "#core/member/view/entry_details.ts";
-import type { EntryCaption } from "#core/member/view/entry_labels.ts";
-import type { InternalEntry } from "#core/member/view/view.ts";
+import type { EntryDetails } from "#core/member/facts/entry_details.ts";
+import type { EntryCaption, InternalEntry } from "#core/member/facts/entry_labels.ts";
 
 type MemberChange = Extract<EntryDetails, { member: string }>;
 

@@ -3,7 +3,7 @@
 // unless the visitor has worked in them.
 
 import type { Cluster } from "#workers/browser/cluster.ts";
-import { abortable } from "#web/kit/abortable.ts";
+import { abortable } from "#web/base/abortable.ts";
 import type { Part } from "#web/app/router.svelte.ts";
 import type { Player } from "./player/player.svelte.ts";
 import { type Lane, OWN_ADDRESS, rootOf, type StageOwner } from "../model/lane.ts";

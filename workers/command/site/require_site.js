@@ -4,7 +4,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import process from "node:process";
-import { siteUpToDate } from "../../bundle/site_stamps.js";
+import { siteUpToDate } from "../site_stamps.js";
 import { viteArguments } from "../commands.js";
 import { findDeno } from "../install/find_deno.js";
 import { requirePackages } from "../install/packages.js";

@@ -1,6 +1,6 @@
 // Lesson conditions about a full database and slow disks. course/condition_table.ts describes each one.
 
-import type { LessonMoment } from "../course/lesson_events.ts";
+import type { LessonMoment } from "../lesson_events.ts";
 import { completedOperation, type ConditionMonitor, isOk, isWrite, until, when } from "./parts.ts";
 
 export const noSpace = when(isRefusedForSpace);

@@ -2,7 +2,7 @@
 // describes each one.
 
 import type { Term } from "#core/base/ids.ts";
-import { haveQuorum, type LessonMoment, sidesOf } from "../course/lesson_events.ts";
+import { haveQuorum, type LessonMoment, sidesOf } from "../lesson_events.ts";
 import { completedOperation, type ConditionMonitor, isOk, isWrite, workingLeader } from "./parts.ts";
 
 export function* downWithMajority([timeouts]: readonly string[]): ConditionMonitor {

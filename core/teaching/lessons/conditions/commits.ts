@@ -2,7 +2,7 @@
 // one.
 
 import type { LogIndex, MemberId, Term } from "#core/base/ids.ts";
-import { leaderIn, type LessonMoment } from "../course/lesson_events.ts";
+import { leaderIn, type LessonMoment } from "../lesson_events.ts";
 import { isLeaderCrash, trackLeader } from "./elections.ts";
 import {
   completedOperation,

@@ -3,7 +3,7 @@
 
 import { fromUtf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import type { LessonMoment, MemberNow } from "../course/lesson_events.ts";
+import type { LessonMoment, MemberNow } from "../lesson_events.ts";
 import {
   completedOperation,
   type ConditionMonitor,

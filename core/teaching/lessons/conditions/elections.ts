@@ -8,7 +8,7 @@ import {
   type LessonMoment,
   memberIn,
   sidesOf,
-} from "../course/lesson_events.ts";
+} from "../lesson_events.ts";
 import { type ConditionMonitor, eventOfKind, operatorAction, until, when, workingLeader } from "./parts.ts";
 
 export const role = when((moment, [wanted]) => {

@@ -4,7 +4,7 @@ import { isEtcdError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { isQuorum } from "#core/member/raft/quorum.ts";
 import type { ClientRequest } from "#core/member/io.ts";
-import { leaderIn, type LessonMoment, memberIn, type MemberNow } from "../course/lesson_events.ts";
+import { leaderIn, type LessonMoment, memberIn, type MemberNow } from "../lesson_events.ts";
 import { completedOperation, type ConditionMonitor, isOk, until, when, workingLeader } from "./parts.ts";
 
 /** Tracks the members that have been added but not yet started. */

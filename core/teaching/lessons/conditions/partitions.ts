@@ -4,7 +4,7 @@
 import { toHex } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import { type LessonMoment, memberIn, sidesOf } from "../course/lesson_events.ts";
+import { type LessonMoment, memberIn, sidesOf } from "../lesson_events.ts";
 import {
   completedOperation,
   type ConditionMonitor,

@@ -10,7 +10,7 @@ import {
   type LessonMoment,
   type MemberNow,
   sidesOf,
-} from "../course/lesson_events.ts";
+} from "../lesson_events.ts";
 
 /**
  * A condition being evaluated. It receives each event through `next`, may yield its progress ("1/2"), and

@@ -3,7 +3,7 @@
 import { fromUtf8 } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import type { LessonMoment } from "../course/lesson_events.ts";
+import type { LessonMoment } from "../lesson_events.ts";
 import { completedOperation, type ConditionMonitor, eventOfKind, until, when } from "./parts.ts";
 
 function resultOf(moment: LessonMoment) {

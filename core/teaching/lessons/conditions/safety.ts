@@ -3,13 +3,7 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import { isQuorum } from "#core/member/raft/quorum.ts";
-import {
-  type ClusterNow,
-  leaderIn,
-  type LessonMoment,
-  memberIn,
-  type MemberNow,
-} from "../course/lesson_events.ts";
+import { type ClusterNow, leaderIn, type LessonMoment, memberIn, type MemberNow } from "../lesson_events.ts";
 import { isLeaderCrash, trackLeader } from "./elections.ts";
 import { type ConditionMonitor, eventOfKind, operatorAction } from "./parts.ts";
 import type { LogPosition } from "#core/member/raft/log_position.ts";

@@ -3,13 +3,7 @@
 
 import { fromUtf8 } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
-import {
-  type ClusterNow,
-  leaderIn,
-  type LessonMoment,
-  memberIn,
-  type MemberNow,
-} from "../course/lesson_events.ts";
+import { type ClusterNow, leaderIn, type LessonMoment, memberIn, type MemberNow } from "../lesson_events.ts";
 import {
   completedOperation,
   type ConditionMonitor,

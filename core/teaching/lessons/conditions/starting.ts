@@ -1,6 +1,6 @@
 // Lesson conditions about bootstrapping a cluster. course/condition_table.ts describes each one.
 
-import type { LessonMoment } from "../course/lesson_events.ts";
+import type { LessonMoment } from "../lesson_events.ts";
 import { type ConditionMonitor, eventOfKind, when } from "./parts.ts";
 
 export function* started([method, count]: readonly string[]): ConditionMonitor {

@@ -4,7 +4,7 @@ import { isEtcdError } from "#core/base/etcd_error.ts";
 import type { Revision, Term } from "#core/base/ids.ts";
 import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import type { ClientResponse } from "#core/member/io.ts";
-import { leaderIn, type LessonMoment } from "../course/lesson_events.ts";
+import { leaderIn, type LessonMoment } from "../lesson_events.ts";
 import { trackLeader } from "./elections.ts";
 import {
   completedOperation,

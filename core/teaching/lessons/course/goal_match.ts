@@ -7,7 +7,7 @@ import type { OperatorAction } from "#core/cluster/actions/actions.ts";
 import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import type { ParsedCommand } from "../parse.ts";
 import { optionOf } from "./goals.ts";
-import { type ClusterNow, leaderIn, type LessonMoment, memberIn, type MemberNow } from "./lesson_events.ts";
+import { type ClusterNow, leaderIn, type LessonMoment, memberIn, type MemberNow } from "../lesson_events.ts";
 
 export type GoalMatch =
   | "same"

@@ -5,7 +5,7 @@ import { HISTORIES } from "../../puzzles/points.ts";
 import { GUIDES } from "../moves/guides.ts";
 import { MOVE_KINDS, type MoveRules } from "../moves/moves.ts";
 import { suggestion } from "../scenario_error.ts";
-import { conditionError } from "./condition_table.ts";
+import { conditionError } from "../conditions/condition_table.ts";
 import {
   type Board,
   DROPPED_RULES,

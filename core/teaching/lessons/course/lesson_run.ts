@@ -5,8 +5,8 @@
 //   asking ── commit, for each prediction ──▶ running ── goals reached, conditions met ──▶ revealed ── next ──▶ …
 
 import { assert } from "#core/base/assert.ts";
-import { type ConditionMonitor, openCondition } from "./condition_table.ts";
-import type { LessonMoment } from "./lesson_events.ts";
+import { type ConditionMonitor, openCondition } from "../conditions/condition_table.ts";
+import type { LessonMoment } from "../lesson_events.ts";
 import {
   type Goal,
   gradePrediction,

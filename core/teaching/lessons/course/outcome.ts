@@ -2,7 +2,7 @@
 
 import { fromUtf8 } from "#core/base/bytes.ts";
 import type { ClientOperation } from "#core/cluster/verification/history.ts";
-import type { LessonEvent } from "./lesson_events.ts";
+import type { LessonEvent } from "../lesson_events.ts";
 
 export type Outcome =
   | { readonly kind: "written"; readonly pair: string; readonly ms: number }

@@ -8,7 +8,7 @@ import { parseCommand, type ParsedCommand, parseScenario } from "../parse.ts";
 import { ScenarioRunner } from "../scenario_runner.ts";
 import { RecordedRun } from "../script_runs.ts";
 import type { Lesson } from "./lesson.ts";
-import { haveQuorum, type LessonMoment, type MemberNow, sidesOf } from "./lesson_events.ts";
+import { haveQuorum, type LessonMoment, type MemberNow, sidesOf } from "../lesson_events.ts";
 import { type Outcome, outcomeOf } from "./outcome.ts";
 
 /** One cluster at one moment. */

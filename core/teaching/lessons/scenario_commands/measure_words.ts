@@ -10,7 +10,7 @@ import { HOURS_PER_YEAR, simulateYears, YEARS_PER_BLOCK, yearsFigures } from "..
 import { finish } from "../../sizing/progress.ts";
 import { independentPlan, sharedFigures } from "../../sizing/shared_failures.ts";
 import type { Arguments } from "./arguments.ts";
-import type { LessonEvent } from "../course/lesson_events.ts";
+import type { LessonEvent } from "../lesson_events.ts";
 
 export const MEASURE_USAGES = {
   years: "years <size> up=<share> [zones] [years=100] [seed=1]",

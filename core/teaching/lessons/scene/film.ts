@@ -5,7 +5,7 @@
 import type { Flight } from "#core/cluster/frame/frame.ts";
 import type { Simulator } from "#core/cluster/sim/simulator.ts";
 import type { MessageKind } from "#core/member/raft/message.ts";
-import type { LessonEvent } from "../course/lesson_events.ts";
+import type { LessonEvent } from "../lesson_events.ts";
 import type { Scene } from "./scene.ts";
 
 /** A scene, and the virtual time during which only its messages move. */

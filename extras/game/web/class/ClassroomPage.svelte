@@ -4,7 +4,7 @@
 import { onDestroy } from "svelte";
 import type { ClassRound } from "../../core/class/classroom.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import TopBarContent from "#web/app/shell/TopBarContent.svelte";
+import TopBarContent from "#web/shell/TopBarContent.svelte";
 import { classEn } from "./en.ts";
 import { classZh } from "./zh.ts";
 import type { PlayStrings } from "../en.ts";

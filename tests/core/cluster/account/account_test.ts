@@ -12,7 +12,7 @@ import { MOMENTS, scriptedRun } from "#core/cluster/timeline/classic_scenarios/m
 import type { ClientRequest } from "#core/member/io.ts";
 import { chaptersOf } from "#core/cluster/account/chapters.ts";
 import { foldRequests } from "#web/watch/parts/account/rows.ts";
-import { ObservedArchive } from "#web/pages/attach/stage/observed_archive.ts";
+import { ObservedArchive } from "#web/pages/attach/events/observed_archive.ts";
 import { eventOf, nameIn } from "#workers/browser/simulated/sim_events.ts";
 import { read, textOf as print } from "#tests/support/account/reading.ts";
 import { AccountedRun, get, put } from "./random_run.ts";

@@ -7,7 +7,7 @@ import type { MemberId } from "#core/base/ids.ts";
 import type { Commit, Election, Line, Outcome, Parts } from "#core/cluster/account/lines.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { Message } from "#core/member/raft/message.ts";
-import { entryLabel } from "#core/member/view/entry_labels.ts";
+import { entryLabel } from "#core/member/facts/entry_labels.ts";
 import { recover } from "#core/member/wal/wal_reader.ts";
 import { decodeMessage } from "#core/member/wire/peer_codec.ts";
 import { get } from "./random_run.ts";

@@ -14,7 +14,7 @@ import { readCourse } from "#lessons/course.ts";
 import { MOMENTS, scriptedRun, stillOf } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
 import { lessonNameOf } from "#web/addresses/lessons.ts";
-import { stillSvg } from "#web/embed/still_svg.ts";
+import { stillSvg } from "#web/watch/parts/share/embed/still_svg.ts";
 import { MERGED_LESSONS } from "#core/teaching/lessons/course/merged_lessons.ts";
 
 /** The gallery shows a rule this long before the end of its run. */

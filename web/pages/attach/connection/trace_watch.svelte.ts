@@ -3,7 +3,7 @@
 
 import type { MessageCount, RareEvent, TraceLine, ViewSummary } from "#core/member/view/trace_line.ts";
 import type { Gateway } from "./gateway.ts";
-import type { Rate } from "../stage/link_rates.ts";
+import type { Rate } from "./link_rates.ts";
 import { readLines } from "./json_lines.ts";
 import type { HexId } from "./responses.ts";
 

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Adds a member to a cluster of `cluster start`, which chooses its name and ports and starts it.
 import { getPage } from "#web/app/page.svelte.ts";
-import type { LocalControl } from "../connection/local_control.svelte.ts";
+import type { LocalControl } from "../local/local_control.svelte.ts";
 import { getWords } from "../words.svelte.ts";
 
 let { control }: { control: LocalControl } = $props();

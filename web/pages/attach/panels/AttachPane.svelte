@@ -1,7 +1,7 @@
 <script lang="ts">
 // The side pane of an attached cluster, with tabs for keys, leases, member statistics and advice.
-import { getAttachment } from "../connection/attachment.svelte.ts";
-import { nodeNameOf } from "../stage/observed_events.ts";
+import { getAttachment } from "../attachment.svelte.ts";
+import { nodeNameOf } from "../events/observed_events.ts";
 import DutiesPane from "./DutiesPane.svelte";
 import KeysPane from "./KeysPane.svelte";
 import LeasesPane from "./LeasesPane.svelte";

@@ -6,7 +6,7 @@ import { panelStrings } from "#web/text/panels.ts";
 import CopyBlock from "#web/kit/CopyBlock.svelte";
 import Procedure from "#web/kit/Procedure.svelte";
 import { type Fallback, fallbacksFor, ownCommands } from "../advice/procedures.ts";
-import { getAttachment } from "../connection/attachment.svelte.ts";
+import { getAttachment } from "../attachment.svelte.ts";
 import { getWords } from "../words.svelte.ts";
 import CodeText from "#web/kit/CodeText.svelte";
 

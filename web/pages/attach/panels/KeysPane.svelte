@@ -3,9 +3,9 @@
 // writes keys.
 import Field from "#web/kit/Field.svelte";
 import { fitLabel } from "#web/kit/geometry/text_fit.ts";
-import { getAttachment } from "../connection/attachment.svelte.ts";
-import { shownKey, shownValue } from "./key_bytes.ts";
-import { KeyForm, VALUE_LENGTH_MAX } from "./key_form.svelte.ts";
+import { getAttachment } from "../attachment.svelte.ts";
+import { shownKey, shownValue } from "../editors/key_bytes.ts";
+import { KeyForm, VALUE_LENGTH_MAX } from "../editors/key_form.svelte.ts";
 import { failureSentence } from "./notice.ts";
 import { type KeyRow, readHeader, readKeyPage } from "../connection/responses.ts";
 import { getWords } from "../words.svelte.ts";

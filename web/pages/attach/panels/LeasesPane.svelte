@@ -1,7 +1,7 @@
 <script lang="ts">
 // Leases and the time left of each, counted down from the last answer.
 import LeaseRing from "#web/kit/LeaseRing.svelte";
-import { getAttachment } from "../connection/attachment.svelte.ts";
+import { getAttachment } from "../attachment.svelte.ts";
 import { getWords } from "../words.svelte.ts";
 import { announced } from "#web/kit/announced.ts";
 

@@ -3,7 +3,7 @@
 import type { MemberId } from "#core/base/ids.ts";
 import AddLocalMember from "./AddLocalMember.svelte";
 import { readEndpoint } from "../connection/endpoints.ts";
-import { getAttachment } from "../connection/attachment.svelte.ts";
+import { getAttachment } from "../attachment.svelte.ts";
 import type { Json, RequestResult } from "../connection/gateway.ts";
 import { mayStop, riskOfAdding, riskOfRemoving } from "../advice/may_stop.ts";
 import { labelOf } from "../connection/member_reading.ts";

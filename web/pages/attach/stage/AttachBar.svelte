@@ -1,7 +1,7 @@
 <script lang="ts">
 // This page's part of the top bar: how many members of the quorum answer, the address that the page is
 // attached to, and the way to detach.
-import type { Attachment } from "../connection/attachment.svelte.ts";
+import type { Attachment } from "../attachment.svelte.ts";
 import { hostOf } from "../connection/endpoints.ts";
 import type { Words } from "../words.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";

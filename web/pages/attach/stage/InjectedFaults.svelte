@@ -1,7 +1,7 @@
 <script lang="ts">
 // The faults that are active in a cluster of `cluster start`, each with the button that ends it.
 import { getPage } from "#web/app/page.svelte.ts";
-import type { LocalControl } from "../connection/local_control.svelte.ts";
+import type { LocalControl } from "../local/local_control.svelte.ts";
 import { getWords } from "../words.svelte.ts";
 import { announced } from "#web/kit/announced.ts";
 

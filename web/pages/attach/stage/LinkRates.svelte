@@ -4,9 +4,9 @@ import type { LinkCut } from "#core/cluster/network/links.ts";
 import { isHollow, markOf, shapePath } from "#web/kit/geometry/marks.ts";
 import type { Area, RingLayout } from "#web/kit/geometry/ring_layout.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import { getAttachment } from "../connection/attachment.svelte.ts";
+import { getAttachment } from "../attachment.svelte.ts";
 import { placeRateLabels, type RatedLink } from "./link_figures.ts";
-import { type Rate, ratesOn } from "./link_rates.ts";
+import { type Rate, ratesOn } from "../connection/link_rates.ts";
 import { getWords } from "../words.svelte.ts";
 
 interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
 // What the members do not report.
 import CodeText from "#web/kit/CodeText.svelte";
-import { getAttachment } from "../connection/attachment.svelte.ts";
+import { getAttachment } from "../attachment.svelte.ts";
 import { getWords } from "../words.svelte.ts";
 
 const attachment = getAttachment();

@@ -1,9 +1,9 @@
 <script lang="ts">
 // What needs attention in an attached cluster: advice, the login, injected faults and connection errors.
-import { getAttachment } from "../connection/attachment.svelte.ts";
+import { getAttachment } from "../attachment.svelte.ts";
 import { hostOf } from "../connection/endpoints.ts";
 import InjectedFaults from "./InjectedFaults.svelte";
-import LoginForm from "../connection/LoginForm.svelte";
+import LoginForm from "../panels/LoginForm.svelte";
 import SlowDiskNote from "./SlowDiskNote.svelte";
 import { getWords } from "../words.svelte.ts";
 import CodeText from "#web/kit/CodeText.svelte";

@@ -9,7 +9,7 @@ import { pressKey } from "#web/watch/layout/keyboard/keyboard.ts";
 import AppShell from "#web/watch/layout/AppShell.svelte";
 import PhoneShell from "#web/watch/layout/PhoneShell.svelte";
 import { createSession, setSession } from "#web/watch/state/session.ts";
-import { getAttachment } from "../connection/attachment.svelte.ts";
+import { getAttachment } from "../attachment.svelte.ts";
 import AttachPane from "../panels/AttachPane.svelte";
 import { getWords } from "../words.svelte.ts";
 import AttachBar from "./AttachBar.svelte";

@@ -3,7 +3,7 @@
 import { FSYNC_P99_MS_MAX, isSlowDisk } from "#core/teaching/sizing/model/disk.ts";
 import { ESSAY_PATH, plainPath } from "#web/addresses/plain.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import { getAttachment } from "../connection/attachment.svelte.ts";
+import { getAttachment } from "../attachment.svelte.ts";
 import { getWords } from "../words.svelte.ts";
 
 const page = getPage();

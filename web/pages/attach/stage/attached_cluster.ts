@@ -11,8 +11,8 @@ import type { Cluster, PastSpan } from "#workers/browser/cluster.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
 import { ShownCluster } from "#web/watch/state/runs/shown_cluster.ts";
 import { FrameRecord } from "./frame_record.ts";
-import { ObservedArchive } from "./observed_archive.ts";
-import type { EventEntry } from "./observed_events.ts";
+import { ObservedArchive } from "../events/observed_archive.ts";
+import type { EventEntry } from "../events/observed_events.ts";
 
 export interface RealControls {
   act(commands: readonly ClusterCommand[], frame: ClusterFrame): Promise<void> | undefined;

@@ -7,7 +7,7 @@ import { unknownView } from "#core/cluster/frame/unknown_view.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 import type { AttachStrings } from "../en.ts";
 import type { AttachedNode } from "../connection/attached_nodes.ts";
-import type { Attachment } from "../connection/attachment.svelte.ts";
+import type { Attachment } from "../attachment.svelte.ts";
 import type { EndpointWatch } from "../connection/endpoint_watch.svelte.ts";
 import { hostOf } from "../connection/endpoints.ts";
 import { labelOf, reportedRole } from "../connection/member_reading.ts";

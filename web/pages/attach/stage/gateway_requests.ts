@@ -6,10 +6,10 @@ import type { ClusterId, MemberId } from "#core/base/ids.ts";
 import type { ClientRequest, ClientResponse, ClientResult } from "#core/member/io.ts";
 import { NotSent } from "#workers/browser/cluster.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
-import type { Attachment } from "../connection/attachment.svelte.ts";
+import type { Attachment } from "../attachment.svelte.ts";
 import { readHeader, readKeyPage } from "../connection/responses.ts";
-import { bytesOf, encodeKey } from "../panels/key_bytes.ts";
-import { failureOf } from "./request_events.ts";
+import { bytesOf, encodeKey } from "../editors/key_bytes.ts";
+import { failureOf } from "../events/request_events.ts";
 
 /** A little longer than a member's own timeout, whose error says more. */
 const TIMEOUT_MS = 8_000;

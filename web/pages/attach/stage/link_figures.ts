@@ -3,7 +3,7 @@
 
 import { round } from "#web/kit/geometry/angles.ts";
 import { type Area, overlap, type Place, type RingLayout } from "#web/kit/geometry/ring_layout.ts";
-import type { Rate } from "./link_rates.ts";
+import type { Rate } from "../connection/link_rates.ts";
 
 type Anchor = "start" | "middle" | "end";
 

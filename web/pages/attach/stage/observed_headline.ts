@@ -8,9 +8,9 @@ import { stalledMembers } from "../advice/availability.ts";
 import { laggingVoters } from "../advice/catching_up.ts";
 import { labelsOf } from "../advice/situation.ts";
 import type { AttachedNode } from "../connection/attached_nodes.ts";
-import type { Attachment } from "../connection/attachment.svelte.ts";
+import type { Attachment } from "../attachment.svelte.ts";
 import type { AttachStrings } from "../en.ts";
-import { nodeNameOf } from "./observed_events.ts";
+import { nodeNameOf } from "../events/observed_events.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { linkState } from "#core/cluster/network/links.ts";
 

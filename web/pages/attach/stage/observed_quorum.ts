@@ -2,7 +2,7 @@
 
 import type { ReportedQuorum } from "#core/cluster/frame/frame.ts";
 import { caughtUpVoters } from "../advice/catching_up.ts";
-import type { Attachment } from "../connection/attachment.svelte.ts";
+import type { Attachment } from "../attachment.svelte.ts";
 import type { AttachStrings } from "../en.ts";
 
 /** Undefined while the voters are unknown, or all of them ask for a login. */

@@ -3,7 +3,7 @@
 import { EXAM_SEED_MAX, type ExamItem, type TaughtIn } from "#core/teaching/lessons/exam/closing_exam.ts";
 import { isAborted, JobWorker } from "#workers/jobs/job_worker.ts";
 import type { ExamJobs } from "#workers/jobs/lessons/exam_worker.ts";
-import { storedList, storeList } from "#web/kit/tab_storage.ts";
+import { storedList, storeList } from "#web/base/tab_storage.ts";
 
 const startWorker = () =>
   new Worker(new URL("../../../../workers/jobs/lessons/exam_worker.ts", import.meta.url), {

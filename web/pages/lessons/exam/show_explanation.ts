@@ -9,7 +9,7 @@ import { runQuery } from "#workers/share/run_link.ts";
 import { playStory } from "../../possible/play_story.ts";
 import type { Scope } from "#web/app/router.svelte.ts";
 import type { Session } from "#web/watch/state/session.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { paused } from "#web/watch/state/sharing/open_run.ts";
 import type { LogsItem } from "./exam_words.ts";
 

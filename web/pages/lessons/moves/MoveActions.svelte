@@ -1,7 +1,7 @@
 <script lang="ts">
 // The controls of a lesson step in which the reader chooses moves freely: undo, reset, the hint, conceding and
 // continuing. The moves themselves are in MoveButtons.svelte.
-import { type AttemptState, isMove } from "#core/teaching/lessons/moves/attempt.ts";
+import { type AttemptState, isMove } from "#core/teaching/lessons/course/attempt.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "../en.ts";
 import HelpButtons from "../HelpButtons.svelte";

@@ -1,7 +1,7 @@
 <script lang="ts">
 // A button for each move that a lesson step offers the reader, under the member, site or link that it acts on.
 // The client's requests share one row.
-import { type AttemptState, isMove } from "#core/teaching/lessons/moves/attempt.ts";
+import { type AttemptState, isMove } from "#core/teaching/lessons/course/attempt.ts";
 import { isRequest, type Move, type Offer } from "#core/teaching/lessons/moves/moves.ts";
 import { nextValueIn } from "#core/teaching/lessons/moves/position.ts";
 import { KEY } from "#core/teaching/lessons/moves/turn_based_cluster.ts";

@@ -2,7 +2,7 @@
 // The picture of a lesson step in which the reader chooses moves freely. It shows the drawing, the move
 // buttons under it, and the result of the latest move.
 import { type LessonStep, longName } from "#core/teaching/lessons/mod.ts";
-import { isMove } from "#core/teaching/lessons/moves/attempt.ts";
+import { isMove } from "#core/teaching/lessons/course/attempt.ts";
 import { isRequest } from "#core/teaching/lessons/moves/moves.ts";
 import type { Scene } from "#core/teaching/lessons/scene/scene.ts";
 import { getPage } from "#web/app/page.svelte.ts";

@@ -1,7 +1,7 @@
 <script lang="ts">
 // A fault tolerance table, with a row for each cluster size. The reader fills in a row by crashing members of a
 // cluster of that size until writes stop.
-import type { AttemptState } from "#core/teaching/lessons/moves/attempt.ts";
+import type { AttemptState } from "#core/teaching/lessons/course/attempt.ts";
 import type { LearnStrings } from "../en.ts";
 
 interface Props {

@@ -2,7 +2,7 @@
 // lines that the move added to the account, the event list that the page shows as "What happened".
 
 import type { ElectionLine, Line, Parts } from "#core/cluster/account/lines.ts";
-import type { AttemptState, Report } from "#core/teaching/lessons/moves/attempt.ts";
+import type { AttemptState, Report } from "#core/teaching/lessons/course/attempt.ts";
 import type { Move } from "#core/teaching/lessons/moves/moves.ts";
 import { holds, type Position } from "#core/teaching/lessons/moves/position.ts";
 import type { Phrasing } from "#web/watch/text/account/phrasing.ts";

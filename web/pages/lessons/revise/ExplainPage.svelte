@@ -1,15 +1,15 @@
 <script lang="ts">
 // Free-text revision questions. The reader writes an answer, reveals the model answer, and ticks the points
 // that they covered. Nothing is graded automatically.
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { reviseEn } from "./en.ts";
 import { reviseZh } from "./zh.ts";
 import { EXAM_HASH } from "#web/addresses/exam.ts";
 import type { CourseProgress } from "../progress.svelte.ts";
 import { EXPLAIN_SLUG, type ExplainedTopic, POINT_RUNS } from "#web/addresses/revise.ts";
-import { type Explanation, EXPLANATION_LENGTH_MAX, explanationOf, saveExplanation } from "./explanations.ts";
-import PageLayout from "#web/app/shell/PageLayout.svelte";
+import { type Explanation, EXPLANATION_LENGTH_MAX, explanationOf, saveExplanation } from "../explanations.ts";
+import PageLayout from "#web/shell/PageLayout.svelte";
 import { announcedOnChange } from "#web/kit/announced.ts";
 
 let {

@@ -4,7 +4,7 @@ import { getPage } from "#web/app/page.svelte.ts";
 import { reviseEn } from "./en.ts";
 import { reviseZh } from "./zh.ts";
 import { SHEET_RUNS, type SheetRow } from "#web/addresses/revise.ts";
-import PageLayout from "#web/app/shell/PageLayout.svelte";
+import PageLayout from "#web/shell/PageLayout.svelte";
 
 const page = getPage();
 const text = $derived((page.language === "zh" ? reviseZh : reviseEn).sheet);

@@ -2,7 +2,7 @@
 // Lists the exam topics, each with its lesson's status and the reader's self-assessed score.
 import { type Topic, TOPICS } from "#core/teaching/lessons/exam/topics.ts";
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { reviseEn } from "./en.ts";
 import { reviseZh } from "./zh.ts";
@@ -12,7 +12,7 @@ import { EXPLAIN_SLUG, SHEET_SLUG } from "#web/addresses/revise.ts";
 import { yourTurnHash } from "#web/addresses/your_turn.ts";
 import { yourTurnEn } from "../your_turn/en.ts";
 import { yourTurnZh } from "../your_turn/zh.ts";
-import { explanationOf } from "./explanations.ts";
+import { explanationOf } from "../explanations.ts";
 
 let { lessons, progress }: { readonly lessons: readonly Lesson[]; readonly progress: CourseProgress } =
   $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The end of "Three or five?": the recommendation, each choice in Sizing, and the next lesson.
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import type { LearnStrings } from "../en.ts";
 import NextOnPath from "../NextOnPath.svelte";
 import { takesFocus } from "../takes_focus.ts";

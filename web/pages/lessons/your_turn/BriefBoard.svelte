@@ -4,7 +4,7 @@
 import { type Attempt, isSolved, type Judgement, survives } from "#core/teaching/sizing/briefs/judge.ts";
 import type { BriefId } from "#web/addresses/your_turn.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import CodeText from "#web/kit/CodeText.svelte";
 import Icon from "#web/kit/Icon.svelte";
 import { queryOf } from "#web/pages/sizing/link.ts";

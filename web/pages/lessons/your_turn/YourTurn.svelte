@@ -9,7 +9,7 @@ import { getPage } from "#web/app/page.svelte.ts";
 import { untrack } from "svelte";
 import { learnEn } from "../en.ts";
 import type { CourseProgress } from "../progress.svelte.ts";
-import { explanationOf } from "../revise/explanations.ts";
+import { explanationOf } from "../explanations.ts";
 import { learnZh } from "../zh.ts";
 import { briefIn, FIXED_IDS, hasSolved } from "./attempts.ts";
 import BriefBoard from "./BriefBoard.svelte";

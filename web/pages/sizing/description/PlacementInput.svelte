@@ -1,7 +1,7 @@
 <script lang="ts">
 // A placement as text, with the reason why it cannot be read.
 import { getPage } from "#web/app/page.svelte.ts";
-import type { TypedSites } from "./typed_sites.svelte.ts";
+import type { TypedSites } from "../typed_sites.svelte.ts";
 
 let { id, typed }: { id: string; typed: TypedSites } = $props();
 const page = getPage();

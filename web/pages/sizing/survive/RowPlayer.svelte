@@ -8,7 +8,7 @@ import type { OutageRecording, recordOutage } from "#core/teaching/sizing/measur
 import { type ClientRow, NO_OUTAGE } from "#core/teaching/sizing/model/client_view.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
 import Icon from "#web/kit/Icon.svelte";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { JobWorker } from "#workers/jobs/job_worker.ts";
 import type { OutageJobs } from "#workers/jobs/sizing/outage_worker.ts";

@@ -6,7 +6,7 @@ import type { Description } from "#core/teaching/sizing/model/description.ts";
 import { realCommands } from "#core/teaching/sizing/real_commands.ts";
 import CodeText from "#web/kit/CodeText.svelte";
 import CopyBlock from "#web/kit/CopyBlock.svelte";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { panelStrings } from "#web/text/panels.ts";
 import type { SizingStrings } from "../en.ts";

@@ -7,7 +7,7 @@ import { ETCD_PRICES } from "#core/teaching/sizing/etcd_prices.ts";
 import type { Site } from "#core/cluster/sites/placement.ts";
 import { type Description, usualCluster } from "#core/teaching/sizing/model/description.ts";
 import { everySize } from "#core/teaching/sizing/model/sizes_compared.ts";
-import { download } from "#web/kit/download.ts";
+import { download } from "#web/base/download.ts";
 import { hasZones, inZones } from "../zone_words.ts";
 import { downtimePlot } from "./downtime_plot.ts";
 import { tableEn } from "./en.ts";

@@ -8,7 +8,7 @@ import { healthyLatenciesMs } from "#core/teaching/sizing/model/client_view.ts";
 import { printBytes, printMs } from "#core/teaching/sizing/model/quantities.ts";
 import { availabilityOf, linkCeilingOf } from "#core/teaching/sizing/model/sizes_compared.ts";
 import { percentText } from "#core/teaching/sizing/sentences.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { queryOf } from "../link.ts";
 import type { TableStrings } from "./en.ts";
 

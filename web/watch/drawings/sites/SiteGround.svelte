@@ -7,7 +7,7 @@ import type { SiteMarks } from "./site_marks.ts";
 import CutWall from "../ring/CutWall.svelte";
 import { segmentPath } from "#web/kit/geometry/flight.ts";
 import { middleOf } from "../geometry/room.ts";
-import { isSingleKey } from "#web/app/keys.ts";
+import { isSingleKey } from "#web/kit/keys.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { siteMenu, type SiteTarget } from "./site_actions.ts";
 import { siteText } from "./site_facts.ts";

@@ -4,7 +4,7 @@
 import { printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import RichText from "#web/kit/RichText.svelte";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { placementNow, siteFacts, siteText } from "./site_facts.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";

@@ -12,7 +12,7 @@ import { memberActions } from "#web/watch/drawings/menus/member_actions.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { nextSpeed } from "#web/watch/model/speeds.ts";
 import { undoWithNotice } from "#web/watch/parts/actions/undo_with_notice.ts";
-import { isTyping } from "#web/app/keys.ts";
+import { isTyping } from "#web/kit/keys.ts";
 
 /** Keys that auto-repeat: those that step through time or change the speed. */
 const REPEATING_KEYS: ReadonlySet<string> = new Set([

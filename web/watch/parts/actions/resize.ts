@@ -4,7 +4,7 @@
 import { reasonOf } from "#core/base/reason.ts";
 import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
 import { currentMembers, isUp, leaderOf, workingLeader } from "#core/cluster/frame/reading.ts";
-import { isAbortError } from "#web/kit/abortable.ts";
+import { isAbortError } from "#web/base/abortable.ts";
 import type { Strings } from "#web/text/en.ts";
 import { refusalOf } from "#web/watch/text/account/words.ts";
 import { rootOf } from "#web/watch/model/lane.ts";

@@ -193,7 +193,7 @@ const verdictText = $derived.by(() => {
   <div class="drawing" bind:clientWidth={width}>
     {#if why !== "" && !isByHand}<p class="why size-sm" data-why>{why}</p>{/if}
     {#if isByHand && key !== null}
-      <Lazy load={() => import("#web/puzzles/OwnPoints.svelte")}>
+      <Lazy load={() => import("./OwnPoints.svelte")}>
         {#snippet children(OwnPoints)}<div class="why size-sm"><OwnPoints {key} /></div>{/snippet}
       </Lazy>
     {:else if shown.length === 0}<p class="sub none">{text.none}</p>

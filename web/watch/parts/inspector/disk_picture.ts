@@ -4,7 +4,7 @@
 
 import { fromUtf8 } from "#core/base/bytes.ts";
 import type { DiskImage } from "#core/base/disk.ts";
-import { entryLabel } from "#core/member/view/entry_labels.ts";
+import { entryLabel } from "#core/member/facts/entry_labels.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import {
   BODY_FIELDS,

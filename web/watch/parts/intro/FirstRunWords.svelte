@@ -2,7 +2,7 @@
 // The headline and text of the first visit: before the crash, while there is no leader, and after the next
 // election.
 import { connectivity, workingLeader } from "#core/cluster/frame/reading.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { getSession } from "#web/watch/state/session.ts";
 import type { Rich } from "#web/text/rich.ts";
 import NextSteps from "./NextSteps.svelte";

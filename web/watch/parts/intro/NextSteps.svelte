@@ -1,6 +1,6 @@
 <script lang="ts">
 // The three ways on from the first visit's election: play, partition, learn.
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { getSession } from "#web/watch/state/session.ts";
 import Icon from "#web/kit/Icon.svelte";
 import { getPage } from "#web/app/page.svelte.ts";

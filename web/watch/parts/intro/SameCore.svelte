@@ -1,7 +1,7 @@
 <script lang="ts">
 // Tells a first visitor that the members run the server's code, and leads to the server.
 import { getPage } from "#web/app/page.svelte.ts";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { getSession } from "#web/watch/state/session.ts";
 
 const page = getPage();

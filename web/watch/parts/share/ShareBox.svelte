@@ -84,7 +84,7 @@ async function openChosen(file: File): Promise<void> {
   {#if isOpen}
     <Popover class="float box popover columns gap-8" label={text.shareShort} onclose={close}>
       {#if part === "embed"}
-        <Lazy load={() => import("#web/embed/EmbedLines.svelte")}>
+        <Lazy load={() => import("./embed/EmbedLines.svelte")}>
           {#snippet children(EmbedLines)}<EmbedLines />{/snippet}
         </Lazy>
       {:else if part === "etcd"}

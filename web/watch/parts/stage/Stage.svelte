@@ -12,7 +12,7 @@ import {
   WATER_PAD,
 } from "#web/kit/geometry/ring_layout.ts";
 import type { Flight } from "#core/cluster/frame/frame.ts";
-import { inNextTask } from "#web/kit/next_task.ts";
+import { inNextTask } from "#web/base/next_task.ts";
 import { getSession } from "#web/watch/state/session.ts";
 import { awaitsSiteView, siteViewFor } from "#web/watch/drawings/sites/site_view.svelte.ts";
 import { bySite } from "#core/cluster/sites/sites.ts";

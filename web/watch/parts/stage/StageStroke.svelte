@@ -15,7 +15,7 @@ import {
   STROKE_PX_MIN,
   strokePath,
 } from "#web/watch/drawings/geometry/strokes.ts";
-import { isEmbedded } from "#web/app/embed.ts";
+import { isEmbedded } from "#web/addresses/embed.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClusterCommand } from "#core/cluster/actions/actions.ts";
 import { linkState } from "#core/cluster/network/links.ts";

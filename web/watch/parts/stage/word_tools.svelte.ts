@@ -1,6 +1,6 @@
 // Downloads the code of the stage's words while the members start, so that the first paint need not wait.
 
-import { download } from "#web/kit/download.ts";
+import { download } from "#web/base/download.ts";
 
 class WordTools {
   loaded: typeof import("./word_parts.ts").default | null = $state.raw(null);

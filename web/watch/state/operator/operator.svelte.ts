@@ -14,7 +14,7 @@ import { droppedFrom, lastActionIn } from "#workers/browser/event_log.ts";
 import { takeBack } from "./undo.ts";
 import { type Lane, rootOf } from "#web/watch/model/lane.ts";
 import type { Page } from "#web/app/page.svelte.ts";
-import { abortable } from "#web/kit/abortable.ts";
+import { abortable } from "#web/base/abortable.ts";
 import type { Operation } from "#web/watch/model/operation.ts";
 import type { Presses } from "../player/presses.ts";
 import type { Clients } from "../clients/clients.svelte.ts";

@@ -3,7 +3,7 @@
 // carry the number of its press.
 
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import { abortable } from "#web/kit/abortable.ts";
+import { abortable } from "#web/base/abortable.ts";
 import { pressIdOf } from "#workers/browser/event_log.ts";
 import type { Player } from "../player/player.svelte.ts";
 import { returnAfterUndo } from "../runs/visitor_work.ts";

@@ -11,7 +11,7 @@ import { reportPageAction } from "#web/app/page_actions.ts";
 import type { Player } from "../player/player.svelte.ts";
 import type { Lane } from "#web/watch/model/lane.ts";
 import type { Page } from "#web/app/page.svelte.ts";
-import { abortable } from "#web/kit/abortable.ts";
+import { abortable } from "#web/base/abortable.ts";
 import type { FirstRun } from "../first_run.svelte.ts";
 
 interface Deps {

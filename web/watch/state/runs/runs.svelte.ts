@@ -5,7 +5,7 @@ import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { Cluster, FirstDisks } from "#workers/browser/cluster.ts";
-import { abortable } from "#web/kit/abortable.ts";
+import { abortable } from "#web/base/abortable.ts";
 import {
   type Lane,
   laneAt,

@@ -2,7 +2,7 @@
 
 import type { RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import type { Page } from "#web/app/page.svelte.ts";
-import { hashOf, inLanguage } from "#web/app/router.ts";
+import { hashOf, inLanguage } from "#web/addresses/place.ts";
 import { copyText } from "#web/kit/clipboard.ts";
 import { saveFile } from "#web/kit/save_file.ts";
 import type { Player } from "../player/player.svelte.ts";

@@ -6,7 +6,7 @@ import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
 import { quorumIn } from "#core/cluster/frame/quorum.ts";
 import { isUp, memberByName, workingLeader } from "#core/cluster/frame/reading.ts";
 import { SHOWN_KEY } from "#core/member/view/view.ts";
-import { abortable } from "#web/kit/abortable.ts";
+import { abortable } from "#web/base/abortable.ts";
 import { STORY_STEPS, type StoryFacts } from "#web/watch/model/story_facts.ts";
 import type { Player } from "../player/player.svelte.ts";
 import type { Presses } from "../player/presses.ts";

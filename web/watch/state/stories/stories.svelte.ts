@@ -1,7 +1,7 @@
 // Downloads and starts the partition story, or the staged log repair.
 
 import type { Page } from "#web/app/page.svelte.ts";
-import { download } from "#web/kit/download.ts";
+import { download } from "#web/base/download.ts";
 import type { FirstRun } from "../first_run.svelte.ts";
 import type { RecoveryReport } from "../own_cluster/recovery_report.svelte.ts";
 import type { Panels } from "../panels.svelte.ts";

@@ -2,7 +2,7 @@
 // treats the text as opaque, so every member can decode it into the entry's bytes.
 
 import { fromHex, toHex, utf8 } from "#core/base/bytes.ts";
-import { entryLabel } from "#core/member/view/entry_labels.ts";
+import { entryLabel } from "#core/member/facts/entry_labels.ts";
 import type { CommandText } from "./interface.ts";
 
 const MARK = " #";

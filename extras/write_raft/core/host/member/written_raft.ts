@@ -11,7 +11,7 @@
 // commits them. (Paper §5.4.2, §8)
 
 import type { LogIndex, MemberId, Term } from "#core/base/ids.ts";
-import { contextOfRead, loggedRead } from "#core/member/replication/logged_read.ts";
+import { contextOfRead, loggedRead } from "#core/member/wire/logged_read.ts";
 import { type Message, message } from "#core/member/raft/message.ts";
 import type { RaftOptions } from "#core/member/raft/options.ts";
 import type { Raft, RaftAlgorithm } from "#core/member/raft/raft.ts";

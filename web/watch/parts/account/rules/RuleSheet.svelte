@@ -2,7 +2,7 @@
 // The rules behind an outcome, each with its source in the literature and the code that the members run.
 import code from "virtual:rule-code";
 import Dialog from "#web/kit/Dialog.svelte";
-import { hashOf } from "#web/app/router.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "#web/watch/state/session.ts";
 import { rulesEn } from "./en.ts";

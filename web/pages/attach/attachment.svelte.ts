@@ -1,0 +1,438 @@
+// The page's connection to an external cluster. It polls the members' JSON gateways, only between `connect`
+// and `detach`. Failures are stored as values for the page to show.
+
+import { createContext } from "svelte";
+import { Adviser } from "./advice/adviser.svelte.ts";
+import { situationOf } from "./advice/situation.ts";
+import { EndpointWatch, type TraceNews } from "./connection/endpoint_watch.svelte.ts";
+import { type Endpoint, ENDPOINT_COUNT_MAX, isNamedHost, readEndpoints } from "./connection/endpoints.ts";
+import type { Json, RequestResult } from "./connection/gateway.ts";
+import { isExplained } from "./local/injected_faults.ts";
+import { KeyEditor } from "./editors/key_editor.svelte.ts";
+import { LeaseEditor } from "./editors/lease_editor.svelte.ts";
+import { mergedRates, type Rate } from "./connection/link_rates.ts";
+import type { LocalControl } from "./local/local_control.svelte.ts";
+import { pause } from "./connection/pause.ts";
+import { type Login, type LoginProblem, loginProblemOf } from "./connection/login.ts";
+import {
+  advertisedEndpoints,
+  type AttachedNode,
+  countVoters,
+  type Leadership,
+  leadershipOf,
+  nodesOf,
+} from "./connection/attached_nodes.ts";
+import { type EventEntry, nodeNameOf, type ObservedEvent } from "./events/observed_events.ts";
+import { FollowedWrite, type TracedLog } from "./events/followed_write.ts";
+import { captionOf, type KeyRequest, requestEvent, verdictEvent } from "./events/request_events.ts";
+import { decimalOf, type HexId, type ListedMember, readMembers } from "./connection/responses.ts";
+import type { Ballot } from "./connection/trace_watch.svelte.ts";
+import { EventSequencer } from "./events/event_sequencer.ts";
+import { type AlignedReport, type Report, ReportAligner } from "./connection/report_aligner.ts";
+
+const MEMBERS_EVERY_MS = 1_000;
+const NOW_EVERY_MS = 250;
+const FOLLOWED_WRITES_MAX = 50;
+const ACCESS_PROBE = { key: btoa("health"), serializable: true, count_only: true };
+
+export class Attachment {
+  readonly keys: KeyEditor;
+  readonly leases: LeaseEditor;
+  endpoints: readonly EndpointWatch[] = $state.raw([]);
+  /** Null until the list was requested once; empty when no member returned it. */
+  members: readonly ListedMember[] | null = $state.raw(null);
+  /** The cluster id of the first endpoint that answered. */
+  clusterId: HexId | null = $state(null);
+  /** The page's clock, updated every `NOW_EVERY_MS`. */
+  nowMs = $state(Date.now());
+  events: readonly EventEntry[] = $state.raw([]);
+  /** The reports to draw, by the keys of the nodes that have any. */
+  reports: ReadonlyMap<string, AlignedReport> = $state.raw(new Map());
+  /** Grows whenever the page connects or detaches. */
+  connectionCount = $state(0);
+  /** Set only if `cluster start` manages the cluster. */
+  control: LocalControl | null = $state.raw(null);
+  /**
+   * The endpoint that keys are read from and that receives the writes and membership changes. Null selects
+   * the leader, or else the first endpoint that answers.
+   */
+  chosen: Endpoint | null = $state(null);
+  /**
+   * The selected side pane. While it is null, the page shows the advice if there is any, or else the keys.
+   */
+  pane: "keys" | "leases" | "members" | "duties" | null = $state(null);
+  readonly adviser: Adviser = new Adviser(() =>
+    situationOf({
+      listed: this.members ?? [],
+      readings: this.own,
+      foreign: this.foreign.map(({ endpoint }) => endpoint),
+      user: this.#login?.name ?? null,
+      hasRunner: this.control?.isByHand === false,
+    }), (advice) => this.control?.status != null && isExplained(advice, this.control.status));
+  readonly loginProblem: LoginProblem | null = $derived.by(() =>
+    loginProblemOf(this.own.map(({ error }) => error), this.source?.loginError ?? null)
+  );
+
+  readonly attached: boolean = $derived(this.endpoints.length > 0);
+  readonly own: readonly EndpointWatch[] = $derived(
+    this.endpoints.filter(({ status }) =>
+      status === null || this.clusterId === null || status.header.clusterId === this.clusterId
+    ),
+  );
+  /**
+   * Endpoints that belong to another cluster than the first one that answered: shown, but their data is not
+   * used.
+   */
+  readonly foreign: readonly EndpointWatch[] = $derived(
+    this.endpoints.filter((watch) => !this.own.includes(watch)),
+  );
+  readonly nodes: readonly AttachedNode[] = $derived(nodesOf(this.members, this.own));
+  readonly leader: Leadership | null = $derived(
+    leadershipOf(this.own.filter(({ answers }) => answers).map(({ status }) => status!)),
+  );
+  /** Recent votes, from the members with a trace stream. */
+  readonly ballots: readonly Ballot[] = $derived(this.own.flatMap(({ trace }) => trace?.ballots ?? []));
+  /** Message rates on links, from the members with a trace stream. */
+  readonly rates: readonly Rate[] = $derived(
+    mergedRates(
+      this.own.flatMap(({ trace }) => trace?.glance ? [{ by: trace.glance.id, rates: trace.rates }] : []),
+    ),
+  );
+  readonly quorum = $derived(countVoters(this.nodes));
+  readonly #answering: readonly EndpointWatch[] = $derived(this.own.filter(({ answers }) => answers));
+  readonly #leading: EndpointWatch | undefined = $derived(
+    this.#answering.find(({ status }) => status!.header.memberId === this.leader?.id),
+  );
+  readonly source: EndpointWatch | null = $derived(
+    this.endpoints.find(({ endpoint }) => endpoint === this.chosen) ?? this.#leading ?? this.#answering[0] ??
+      null,
+  );
+  /** Client URLs that members advertise, and that are not polled. */
+  readonly offers: readonly Endpoint[] = $derived.by(() => {
+    const offered = new Set(this.nodes.flatMap(({ offered }) => offered ?? []));
+    return [...offered].filter((endpoint) => !this.#isPolled(endpoint));
+  });
+
+  #abort = new AbortController();
+  #wakeMembers = new AbortController();
+  #sequencer = new EventSequencer();
+  #login: Login | null = null;
+  /** Oldest first. */
+  readonly #followedWrites = new Map<FollowedWrite, KeyRequest>();
+  readonly #aligner = new ReportAligner();
+
+  constructor() {
+    this.keys = new KeyEditor();
+    this.leases = new LeaseEditor();
+  }
+
+  /**
+   * Starts polling these endpoints.
+   * @param login the user for the requests, where the cluster has users.
+   */
+  connect(endpoints: readonly Endpoint[], login: Login | null = null): void {
+    this.detach();
+    this.#login = login;
+    this.#abort = new AbortController();
+    this.#sequencer = new EventSequencer();
+    const { signal } = this.#abort;
+    this.endpoints = endpoints.map((endpoint) => this.#watch(endpoint, true, signal));
+    void this.#pollMembers(signal);
+    void this.#tick(signal);
+    void this.adviser.follow((endpoint, path) => this.#askAt(endpoint, path), signal);
+    this.keys.follow(() => this.source?.gateway ?? null, signal);
+    this.leases.follow(() => this.source?.gateway ?? null, signal);
+  }
+
+  /**
+   * Attaches to all members of `cluster start`, or to those that the user gave to `cluster view`.
+   * @returns false when it does not answer.
+   */
+  async connectLocal(control: LocalControl, login: Login | null = null): Promise<boolean> {
+    const following = new AbortController();
+    if (!await control.follow(following.signal)) return false;
+    const { members, endpoints } = control.status!;
+    const named = control.isByHand
+      ? readEndpoints(endpoints!.join())
+      : members.map(({ clientUrl }) => clientUrl as Endpoint);
+    if ("kind" in named) {
+      following.abort();
+      return false;
+    }
+    this.connect(named, login);
+    control.login = login;
+    this.#abort.signal.addEventListener("abort", () => following.abort());
+    this.control = control;
+    return true;
+  }
+
+  /** Attaches to the same cluster again, as this user. */
+  logIn(login: Login): void {
+    if (this.control !== null) return void this.connectLocal(this.control, login);
+    this.connect(this.endpoints.filter(({ isNamed }) => isNamed).map(({ endpoint }) => endpoint), login);
+  }
+
+  detach(): void {
+    if (this.control !== null) this.control.login = null;
+    this.#abort.abort();
+    this.control = null;
+    this.#login = null;
+    this.endpoints = [];
+    this.members = null;
+    this.clusterId = null;
+    this.events = [];
+    this.#followedWrites.clear();
+    this.connectionCount += 1;
+    this.chosen = null;
+    this.pane = null;
+    this.keys.clear();
+    this.leases.clear();
+  }
+
+  /** Polls one more address. */
+  alsoAsk(endpoint: Endpoint): void {
+    this.#startPolling(endpoint, { isNamed: true });
+  }
+
+  /** Sends the visitor's request, and adds its outcome to the events. */
+  async noted(request: KeyRequest, send: () => Promise<RequestResult<Json>>): Promise<RequestResult<Json>> {
+    const caption = captionOf(request);
+    const write = caption && new FollowedWrite(caption, this.#tracedLogs);
+    if (write) this.#followedWrites.set(write, request);
+    const answer = await send();
+    // After the caller has dated the response, so that the chapter opens on the outcome, and not on the wait.
+    setTimeout(() => {
+      const event = requestEvent(request, answer);
+      this.#note(event);
+      if (write === null) return;
+      write.look(this.#tracedLogs);
+      if (event.kind === "wrote" || event.kind === "deleted") this.#followedWrites.delete(write);
+      else write.fail();
+    });
+    return answer;
+  }
+
+  get #tracedLogs(): readonly TracedLog[] {
+    return this.own.flatMap(({ trace }) => trace?.glance ?? []);
+  }
+
+  #followWrites(): void {
+    for (const [write, request] of this.#followedWrites) {
+      write.look(this.#tracedLogs);
+      const { verdict } = write;
+      if (verdict !== null) this.#note(verdictEvent(request, verdict));
+      if (verdict !== null || this.#followedWrites.size > FOLLOWED_WRITES_MAX) {
+        this.#followedWrites.delete(write);
+      }
+    }
+  }
+
+  #note(what: ObservedEvent): void {
+    this.#sequencer.add(Date.now(), what);
+    this.events = this.#sequencer.entries;
+  }
+
+  of(node: AttachedNode): EndpointWatch | null {
+    return this.endpoints.find(({ endpoint }) => endpoint === node.endpoint) ?? null;
+  }
+
+  addMember(peerUrl: string, isLearner: boolean): Promise<RequestResult<Json>> {
+    return this.#request("/v3/cluster/member/add", {
+      peerURLs: [peerUrl],
+      ...(isLearner ? { isLearner } : {}),
+    });
+  }
+
+  removeMember(id: HexId): Promise<RequestResult<Json>> {
+    return this.#request("/v3/cluster/member/remove", { ID: decimalOf(id) });
+  }
+
+  promoteMember(id: HexId): Promise<RequestResult<Json>> {
+    return this.#request("/v3/cluster/member/promote", { ID: decimalOf(id) });
+  }
+
+  async #request(path: string, body: Json): Promise<RequestResult<Json>> {
+    const { source } = this;
+    if (source === null) return { kind: "silent", why: "unreachable" };
+    const asked = await source.gateway.ask(path, body, REQUEST_TIMEOUT_MS);
+    // The answer contains the members. Waiting for the next round would show the old list beside the new
+    // notice.
+    if (asked.kind === "ok") this.#updateMembers(readMembers(asked.value));
+    return asked;
+  }
+
+  async #askAt(endpoint: Endpoint, path: string): Promise<RequestResult<Json>> {
+    const watch = this.endpoints.find((one) => one.endpoint === endpoint);
+    return await watch?.gateway.ask(path, {}, HASH_MS_MAX) ?? { kind: "silent", why: "unreachable" };
+  }
+
+  #isPolled(endpoint: Endpoint): boolean {
+    return this.endpoints.some((watch) => watch.endpoint === endpoint);
+  }
+
+  #startPolling(endpoint: Endpoint, { isNamed }: { readonly isNamed: boolean }): void {
+    if (this.#isPolled(endpoint) || this.endpoints.length >= 2 * ENDPOINT_COUNT_MAX) return;
+    this.endpoints = [...this.endpoints, this.#watch(endpoint, isNamed, this.#abort.signal)];
+  }
+
+  #stopPolling(watch: EndpointWatch): void {
+    watch.close();
+    this.endpoints = this.endpoints.filter((other) => other !== watch);
+  }
+
+  #watch(endpoint: Endpoint, isNamed: boolean, signal: AbortSignal): EndpointWatch {
+    return new EndpointWatch(endpoint, {
+      isNamed,
+      login: this.#login,
+      signal,
+      onUpdate: () => this.#handleUpdate(signal),
+      onBeat: (news) => this.#handleBeat(news, signal),
+    });
+  }
+
+  #handleUpdate(signal: AbortSignal): void {
+    if (signal.aborted) return;
+    this.clusterId ??= this.endpoints.find(({ answers }) => answers)?.status?.header.clusterId ?? null;
+    if (!this.#isEveryoneNamed()) this.#wakeMembers.abort();
+    this.#alignReports();
+    // Members have no names before the list of members has arrived.
+    if (!this.members?.length) return;
+    const polled = this.control?.status ? [...this.own, this.control] : this.own;
+    this.#sequencer.take({
+      nodes: this.nodes,
+      leader: this.leader,
+      cuts: this.control?.status?.cuts,
+      polledAtMs: Math.min(...polled.map(({ polledAtMs }) => polledAtMs)),
+      awaitsVotes: this.#awaitsVotes(),
+      lastHeardMs: (id) => this.own.find(({ status }) => status?.header.memberId === id)?.heardAtMs ?? 0,
+    }, Date.now());
+    this.events = this.#sequencer.entries;
+  }
+
+  #alignReports(): void {
+    const pausedNames = this.control?.status?.members.filter(({ paused }) => paused).map(({ name }) => name);
+    const newest = new Map<string, Report>();
+    for (const node of this.nodes) {
+      const watch = this.of(node);
+      // A paused process keeps the state that it reported last.
+      const hasState = node.state === "answers" || pausedNames?.includes(node.name);
+      if (hasState && watch?.status) newest.set(node.key, watch.trace?.glance ?? watch.status);
+    }
+    const voters = this.nodes.filter(({ id, isLearner }) => id !== null && !isLearner).map(({ key }) => key);
+    this.reports = this.#aligner.align(newest, { voters, nowMs: Date.now() });
+  }
+
+  #awaitsVotes(): boolean {
+    const { id, term = 0 } = this.leader ?? {};
+    return this.own.some(({ answers, status, trace }) =>
+      answers && (trace?.glance?.term ?? term) < term &&
+      (status!.term >= term || status!.header.memberId === id)
+    );
+  }
+
+  #handleBeat({ member, ballots, discarded }: TraceNews, signal: AbortSignal): void {
+    if (signal.aborted) return;
+    this.#alignReports();
+    const nameOf = (id: HexId) => nodeNameOf(this.nodes, id);
+    for (const { voter, candidate, term, granted, askedBy } of ballots) {
+      const name = nameOf(voter);
+      if (askedBy) this.#note({ kind: "handedOver", name: nameOf(askedBy), words: [name, String(term)] });
+      this.#note({ kind: "voted", name, candidate: nameOf(candidate), term, granted });
+    }
+    for (const { first, last } of discarded) {
+      this.#note({ kind: "discarded", name: nameOf(member), first, last });
+    }
+  }
+
+  async #pollMembers(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      const asked = await this.#mostUpToDate()?.gateway.ask("/v3/cluster/member/list", {});
+      if (signal.aborted) return;
+      if (asked?.kind === "ok") this.#updateMembers(readMembers(asked.value));
+      // An open watch survives `auth enable`, but the runner's membership changes need the login.
+      if (this.control?.isByHand === false && this.#login === null) {
+        void this.source?.gateway.ask("/v3/kv/range", ACCESS_PROBE);
+      }
+      if (asked !== undefined) this.members ??= [];
+      this.#wakeMembers = new AbortController();
+      await pause(MEMBERS_EVERY_MS, AbortSignal.any([signal, this.#wakeMembers.signal]));
+    }
+  }
+
+  /**
+   * A member that is behind returns an old list of members. So once there is a list, it is not replaced by
+   * that of a member that has applied less than one that has fallen silent.
+   */
+  #mostUpToDate(): EndpointWatch | undefined {
+    const appliedBy = ({ status }: EndpointWatch) => status?.applied ?? status?.index ?? 0;
+    const compared = this.members?.length ? this.own : this.#answering;
+    const most = Math.max(...compared.map(appliedBy));
+    return this.#leading ?? this.#answering.find((watch) => appliedBy(watch) === most);
+  }
+
+  /** Whether the list has a name for each member that answers: a new member gets its name when it starts. */
+  #isEveryoneNamed(): boolean {
+    const named = new Set(this.members?.filter(({ name }) => name !== "").map(({ id }) => id));
+    return this.own.every(({ answers, status }) => !answers || named.has(status!.header.memberId));
+  }
+
+  #updateMembers(members: readonly ListedMember[] | null): void {
+    if (members === null || members.length === 0) return;
+    this.members = members;
+    for (const watch of this.endpoints) this.#followList(watch, members);
+    const named = this.endpoints.filter(({ isNamed }) => isNamed).map(({ endpoint }) => endpoint);
+    for (const offer of this.offers) {
+      if (isNamedHost(offer, named)) this.#startPolling(offer, { isNamed: false });
+    }
+    this.#handleUpdate(this.#abort.signal);
+  }
+
+  #followList(watch: EndpointWatch, members: readonly ListedMember[]): void {
+    const { endpoint, status, answers, isNamed } = watch;
+    if (!this.#isAdvertised(endpoint)) {
+      // An address that came from the list is dropped together with its member, which may still be answering.
+      if (!isNamed) this.#stopPolling(watch);
+      return;
+    }
+    const isReplaced = !answers && status !== null &&
+      !members.some(({ id }) => id === status.header.memberId);
+    if (isReplaced) watch.reset();
+  }
+
+  #isAdvertised(endpoint: Endpoint): boolean {
+    return this.members?.flatMap(advertisedEndpoints).includes(endpoint) ?? false;
+  }
+
+  /**
+   * Syncs the polled endpoints with `cluster start`, which knows first when a member is added, removed or
+   * restarted.
+   */
+  #followRunner(): void {
+    const members = this.control?.runner?.members;
+    if (members === undefined) return;
+    for (const { clientUrl, running } of members) if (running) this.alsoAsk(clientUrl as Endpoint);
+    for (const watch of this.endpoints.filter(({ error }) => error?.kind === "silent")) {
+      const member = members.find(({ clientUrl }) => clientUrl === watch.endpoint);
+      if (member?.running && !member.paused) watch.retry();
+      if (member === undefined && !this.#isAdvertised(watch.endpoint)) this.#stopPolling(watch);
+    }
+  }
+
+  async #tick(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      this.nowMs = Date.now();
+      this.#followRunner();
+      this.#followWrites();
+      this.#alignReports();
+      if (this.#sequencer.isWaiting) this.own.forEach((watch) => watch.retry());
+      await pause(NOW_EVERY_MS, signal);
+    }
+  }
+}
+
+/** A membership change takes effect only after the cluster has committed it. */
+const REQUEST_TIMEOUT_MS = 8_000;
+/** For its hash, a member reads its whole database. */
+const HASH_MS_MAX = 120_000;
+
+export const [getAttachment, setAttachment] = createContext<Attachment>();

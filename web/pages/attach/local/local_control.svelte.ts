@@ -1,0 +1,133 @@
+// A client for the control API of `cluster start` (the runner) or `cluster view`. It polls the state of the members,
+// and sends actions.
+
+import { Failure, verbatim } from "#core/base/reason.ts";
+import type { MemberId } from "#core/base/ids.ts";
+import type { ClusterCommand } from "#core/cluster/actions/actions.ts";
+import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
+import {
+  isMembershipChange,
+  LINK_ACTIONS,
+  type LocalCommand,
+  type LocalStatus,
+  MEMBER_FIELDS,
+  PROCESS_ACTIONS,
+  RELAY_ACTIONS,
+} from "#core/cluster/local_status.ts";
+import { type InjectedFault, injectedFaults } from "./injected_faults.ts";
+import { isLocalCommand } from "../connection/local_command.ts";
+import type { Login } from "../connection/login.ts";
+import { pause } from "../connection/pause.ts";
+
+/** The status is polled because the cluster can also be changed from a terminal. */
+const POLL_INTERVAL_MS = 500;
+
+export class LocalControl {
+  /** Null while the runner does not answer. */
+  status: LocalStatus | null = $state.raw(null);
+  /** The same, unless the members were started by hand: then only their links are known, and can be changed. */
+  readonly runner: LocalStatus | null = $derived(this.status?.isByHand ? null : this.status);
+  /** It belongs to `cluster view`, whose members outlive it. */
+  isByHand = $state(false);
+  /** For membership changes, if authentication is on. */
+  login: Login | null = null;
+  polledAtMs = 0;
+  #changeCount = $state(0);
+  readonly isChanging: boolean = $derived(this.#changeCount > 0);
+  /** A member that is being added or removed is stopped for a moment, which is no fault. */
+  readonly faults: readonly InjectedFault[] = $derived.by(() =>
+    (this.status === null ? [] : injectedFaults(this.status))
+      .filter(({ kind }) => !this.isChanging || (kind !== "stopped" && kind !== "wiped"))
+  );
+  readonly #url: string;
+  #askedCount = 0;
+
+  static at(url: string | null): LocalControl | null {
+    return isLocalCommand(url) ? new LocalControl(url) : null;
+  }
+
+  private constructor(url: string) {
+    this.#url = `${url}/cluster`;
+  }
+
+  /**
+   * Keeps `status` up to date.
+   * @returns false if the runner does not answer at first.
+   */
+  async follow(signal: AbortSignal): Promise<boolean> {
+    const refresh = () => this.#ask({ signal }).catch(() => void (signal.aborted || (this.status = null)));
+    await refresh();
+    if (this.status === null) return false;
+    void (async () => {
+      while (await pause(POLL_INTERVAL_MS, signal), !signal.aborted) await refresh();
+    })();
+    return true;
+  }
+
+  /** Sends commands after replacing their member IDs with names, which the runner expects. */
+  act(commands: readonly ClusterCommand[], { members }: ClusterFrame): Promise<void> {
+    const named = (
+      [field, value]: [string, unknown],
+    ) => [field, MEMBER_FIELDS.includes(field) ? members.find(({ id }) => id === value)?.name : value];
+    return this.send(commands.map((command) => Object.fromEntries(Object.entries(command).map(named))));
+  }
+
+  /** @param commands must identify members by name. */
+  async send(commands: readonly LocalCommand[]): Promise<void> {
+    const changes = commands.filter(isMembershipChange).length;
+    const body = changes > 0 && this.login !== null ? { commands, login: this.login } : commands;
+    this.#changeCount += changes;
+    try {
+      await this.#ask({ method: "POST", body: JSON.stringify(body) });
+    } finally {
+      this.#changeCount -= changes;
+    }
+  }
+
+  /** Adds what the members cannot report: their sites, their links, and why they are silent. */
+  complete(frame: ClusterFrame): ClusterFrame {
+    if (this.status === null) return frame;
+    const { members, cuts, delays, layout, hasRelays, nextName } = this.status;
+    const actions = this.runner === null
+      ? members.length > 0 ? LINK_ACTIONS : []
+      : [...PROCESS_ACTIONS, ...(hasRelays ? RELAY_ACTIONS : [])];
+    const idOf = (name: string) => frame.members.find((member) => member.name === name)?.id;
+    const withIds = <Link extends { readonly from: MemberId; readonly to: MemberId }>(
+      links: readonly Link[],
+    ) =>
+      links.flatMap((link) => {
+        const [from, to] = [idOf(link.from), idOf(link.to)];
+        return from === undefined || to === undefined ? [] : [{ ...link, from, to }];
+      });
+    const stateOf = ({ name, state, view }: HostedMember): HostedMember["state"] => {
+      const process = this.runner?.members.find((member) => member.name === name);
+      if (process === undefined) return state;
+      return !process.running
+        ? "stopped"
+        : process.paused
+        ? "paused"
+        : view === null
+        ? "starting"
+        : "running";
+    };
+    return {
+      ...frame,
+      members: frame.members.map((member) => ({ ...member, state: stateOf(member) })),
+      nextName,
+      cuts: withIds(cuts),
+      troubles: withIds(delays),
+      ...(layout.sites.length > 1 && { layout }),
+      reported: { ...frame.reported!, ...(actions.length > 0 && { actions }) },
+    };
+  }
+
+  async #ask(request: RequestInit): Promise<void> {
+    const asked = ++this.#askedCount;
+    const answer = await (await fetch(this.#url, request)).json();
+    if ("error" in answer) throw new Failure(verbatim(answer.error));
+    // Ignore a stale response, which could overwrite the result of a later action.
+    if (asked === this.#askedCount) this.status = answer;
+    this.polledAtMs = Date.now();
+    this.isByHand = answer.isByHand === true;
+  }
+}

@@ -1,0 +1,34 @@
+// Saves the reader's free-text answers. They reuse the lesson progress record, with text and ticks under
+// `said`.
+
+import type { Topic } from "#core/teaching/lessons/exam/topics.ts";
+import type { CourseProgress } from "./progress.svelte.ts";
+import { EXPLAIN_SLUG } from "#web/addresses/revise.ts";
+
+export interface Explanation {
+  readonly text: string;
+  /** The points of a full answer are shown. */
+  readonly isRevealed: boolean;
+  /** The indexes of the model answer's points that the reader has ticked. */
+  readonly ticked: readonly number[];
+}
+
+export const EXPLANATION_LENGTH_MAX = 2_000;
+
+export function explanationOf({ records }: CourseProgress, topic: Topic): Explanation {
+  const { said = {}, revealed = false } = records.get(`${EXPLAIN_SLUG}/${topic}`)?.progress ?? {};
+  const { text = [""], ticked = [] } = said as Record<string, readonly (string | number)[]>;
+  return { text: `${text[0] ?? ""}`, isRevealed: revealed, ticked: ticked.map(Number) };
+}
+
+export function saveExplanation(
+  progress: CourseProgress,
+  topic: Topic,
+  { text, isRevealed, ticked }: Explanation,
+): void {
+  const slug = `${EXPLAIN_SLUG}/${topic}`;
+  progress.save(
+    { slug, step: 0, revealed: isRevealed, said: { text: [text], ticked }, decidedAt: {} },
+    isRevealed,
+  );
+}

@@ -1,0 +1,47 @@
+// Loads the page of an address. Every page but the playground is downloaded when it is first opened.
+
+import { pages as extraPages } from "virtual:extra-pages";
+import { download } from "../base/download.ts";
+import { loadRunLink } from "../pages/run/load.ts";
+import type { LoadedPage, Part } from "../app/router.svelte.ts";
+import type { OwnPageName, Place } from "../addresses/place.ts";
+import type { Session } from "../watch/state/session.ts";
+import Playground from "../watch/layout/Playground.svelte";
+import { afterIntro } from "../watch/layout/after_intro.svelte.ts";
+
+export interface PageModule {
+  readonly default: Part["component"];
+  /** Awaits what the page needs for its first render. It changes nothing: side effects go in `enter`. */
+  readonly load?: (place: Place, session: Session) => Partial<LoadedPage> | Promise<Partial<LoadedPage>>;
+}
+
+export async function loadPage(place: Place, session: Session): Promise<LoadedPage> {
+  const { pageName, path, query } = place;
+  if (pageName === "playground") {
+    if (!session.firstRun.active && !afterIntro.isSettled) await afterIntro.load();
+    return {
+      component: Playground,
+      enter: ({ signal }) => {
+        session.stageLock.showOwn(signal);
+        if (path.length > 0) session.page.reportUnknown(path);
+      },
+    };
+  }
+  if (pageName === "run") {
+    const [enter] = await Promise.all([loadRunLink(query, session), afterIntro.load()]);
+    return { component: Playground, enter };
+  }
+  const module = await download(extraPages[pageName] ?? PAGES[pageName as keyof typeof PAGES]);
+  return { component: module.default, ...await module.load?.(place, session) };
+}
+
+const PAGES: Record<Exclude<OwnPageName, "playground" | "run">, () => Promise<PageModule>> = {
+  learn: () => import("../pages/lessons/LearnPage.svelte"),
+  attach: () => import("../pages/attach/AttachPage.svelte"),
+  lab: () => import("../pages/sizing/SizingPage.svelte"),
+  gallery: () => import("../pages/gallery/GalleryPage.svelte"),
+  moments: () => import("../pages/classic_scenarios/MomentsPage.svelte"),
+  snapshot: () => import("../pages/snapshot/SnapshotPage.svelte"),
+  possible: () => import("../pages/possible/PossiblePage.svelte"),
+  setup: () => import("../pages/setup/SetupPage.svelte"),
+};

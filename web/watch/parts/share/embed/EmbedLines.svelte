@@ -1,0 +1,55 @@
+<script lang="ts">
+// The HTML snippets that embed the current moment in another page.
+import { untrack } from "svelte";
+import { getSession } from "#web/watch/state/session.ts";
+import { embedLinesEn } from "./en.ts";
+import { embedLinesZh } from "./zh.ts";
+import { panelStrings } from "#web/text/panels.ts";
+import CopyBlock from "#web/kit/CopyBlock.svelte";
+import { stillOfFrame } from "#core/cluster/timeline/classic_scenarios/mod.ts";
+import { embedLines } from "./embed_lines.ts";
+import { stillSvg } from "./still_svg.ts";
+import { getPage } from "#web/app/page.svelte.ts";
+
+const page = getPage();
+const { display, sharing } = getSession();
+const text = $derived(page.language === "zh" ? embedLinesZh : embedLinesEn);
+const copy = $derived(panelStrings(page.language).copy);
+/** Captured once, when they are first shown. */
+const link = untrack(() => sharing.offer());
+const hasLater = untrack(() => sharing.hasLater);
+const picture = untrack(() => stillSvg(stillOfFrame(display.frame)));
+</script>
+
+<div class="lines overflows">
+  <p class="mb-4"><b>{text.lede}</b></p>
+  {#await link then { link: found, limit }}
+    {#if found === null}<p>{text.tooLong}</p>{:else}
+      {@const lines = embedLines(found.url, picture, text)}
+      <p class={limit ? "warn" : "sub"}>
+        {limit && page.text.runs.limits[limit]}
+        {page.text.runs.linkHolds[found.holds]}
+        {hasLater && found.holds === "run" ? page.text.runs.later.included : ""}
+      </p>
+      <h3 class="text-sm sub">{text.element}</h3>
+      <div data-embed-lines="element"><CopyBlock command={lines.element} text={copy} /></div>
+      <h3 class="text-sm sub">{text.frame}</h3>
+      <div data-embed-lines="frame"><CopyBlock command={lines.frame} text={copy} /></div>
+      <p class="sub mt-8">{text.more}</p>
+    {/if}
+  {:catch error}<p class="warn">{error instanceof Error ? error.message : String(error)}</p>{/await}
+</div>
+
+<style>
+.lines {
+  max-height: min(520px, 60dvh);
+}
+h3 {
+  margin: var(--s-8) 0 var(--s-6);
+}
+/* A long run has a long address: its beginning tells which lines these are. */
+.lines :global(pre) {
+  max-height: 112px;
+  overflow: auto;
+}
+</style>

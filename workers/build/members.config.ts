@@ -1,0 +1,45 @@
+// Bundles the subcommands into `lib/`, for the package: plain JavaScript without dependencies, which Deno
+// runs from any folder. Bundles lie two folders deep, like the sources that locate the project's files.
+
+import { fileURLToPath } from "node:url";
+import { defineConfig, normalizePath } from "vite";
+import { copyAssets, entriesOf } from "../bundle/command_files.ts";
+import { LIGHT_SCHEMAS } from "../bundle/light_schemas.ts";
+import { COMMAND_NAMES, commandNamed } from "../command/commands.js";
+import { bundleName } from "../command/deno_arguments.js";
+
+/** With slashes on Windows too, as in Vite's module ids. */
+const ROOT = normalizePath(fileURLToPath(new URL("../..", import.meta.url)));
+
+const input = Object.assign(
+  {},
+  ...COMMAND_NAMES.map((name) => entriesOf(bundleName(name), commandNamed(name))),
+);
+const assets = COMMAND_NAMES.flatMap((name) => commandNamed(name).assets ?? []);
+
+export default defineConfig({
+  root: ROOT,
+  publicDir: false,
+  logLevel: "warn",
+  plugins: [copyAssets(assets, "members/"), LIGHT_SCHEMAS],
+  ssr: { noExternal: true, target: "node" },
+  build: {
+    ssr: true,
+    ssrEmitAssets: true,
+    outDir: "lib",
+    emptyOutDir: true,
+    target: "es2023",
+    minify: false,
+    license: { fileName: "licenses.md" },
+    rolldownOptions: {
+      input,
+      output: {
+        entryFileNames: "members/[name].js",
+        chunkFileNames: "members/shared-[hash].js",
+        // A process keeps the text of its files, twice as large with a single character beyond Latin-1.
+        charset: "ascii",
+        comments: { legal: true, annotation: false, jsdoc: false },
+      },
+    },
+  },
+});

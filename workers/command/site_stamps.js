@@ -1,0 +1,46 @@
+// @ts-check
+// Checks whether the site in dist/ is up to date. Its build also reads files that nothing imports, such as a new
+// lesson, so whole folders are stamped.
+
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { manifestPath, ROOT, stampOf } from "./stamps.js";
+
+/** All that the page may import (tests/boundaries_test.ts), and what builds it. */
+const SOURCES = [
+  ...["core", "web", "lessons", "extras", "workers/browser", "workers/jobs", "workers/share"],
+  ...["workers/build", "vite.config.ts", "tsconfig.json", "package.json", "package-lock.json"],
+];
+/** The extras' commands and tests, READMEs, and what editors leave, such as `.main.ts.swp` or `main.ts~`. */
+const IGNORED = /^extras\/\w+\/(tools|tests)$|\/README\.md$|\/\.DS_Store$|\.sw[a-p]$|[~#]$/;
+const MANIFEST = manifestPath("site");
+
+export function siteUpToDate() {
+  return existsSync(MANIFEST) && readFileSync(MANIFEST, "utf8") === manifestWith(SOURCES.flatMap(stampsIn));
+}
+
+/**
+ * The sources are stamped first, so that an edit during the build outdates its result.
+ *
+ * @param {() => Promise<unknown>} build
+ */
+export async function recordSiteBuild(build) {
+  const sourceStamps = SOURCES.flatMap(stampsIn);
+  await build();
+  writeFileSync(MANIFEST, manifestWith(sourceStamps));
+}
+
+/** @param {readonly string[]} sourceStamps */
+function manifestWith(sourceStamps) {
+  return JSON.stringify([...sourceStamps, ...stampsIn("dist")]);
+}
+
+/**
+ * @param {string} path of a file or a folder
+ * @returns {string[]}
+ */
+function stampsIn(path) {
+  const stats = IGNORED.test(path) ? undefined : statSync(ROOT + path, { throwIfNoEntry: false });
+  if (stats === undefined) return [];
+  if (!stats.isDirectory()) return [`${path} ${stampOf(path).text}`];
+  return readdirSync(ROOT + path).sort().flatMap((name) => stampsIn(`${path}/${name}`));
+}
