@@ -5,7 +5,7 @@
 import "./workers/browser/polyfills.ts";
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { defineConfig } from "vite";
-import { lessons } from "./lessons/vite_plugin.ts";
+import { lessons } from "./web/build/lessons_plugin.ts";
 import { withCompileCache } from "./web/build/compile_cache_plugin.ts";
 import { extras } from "./web/build/extras_plugin.ts";
 import { serviceWorker } from "./web/build/service_worker_plugin.ts";

@@ -21,7 +21,7 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   "core/etcd": `core/base core/member ${WIRE}`,
   "core/cluster": "core/base core/member",
   "core/teaching": `core ${WIRE}`,
-  "lessons": "core node: vite",
+  "lessons": "core node:",
   "workers/browser": "core comlink idb",
   "workers/share": "core",
   "workers/jobs": JOBS,
@@ -62,8 +62,8 @@ function wrongImports(files: typeof SOURCES, isWrong: (path: string, target: str
 }
 
 Deno.test("each folder imports only the folders and libraries listed for it", () => {
-  // Plugins run while the site is built, not in the page.
-  const files = SOURCES.filter(({ path }) => !path.endsWith("_plugin.ts"));
+  // These run while the site is built, not in the page.
+  const files = SOURCES.filter(({ path }) => !path.startsWith("web/build/"));
 
   const wrong = wrongImports(files, (path, target) => {
     const row = Object.entries(MAY_IMPORT).find(([folder]) => anyExtra(path).startsWith(folder)) ?? [];

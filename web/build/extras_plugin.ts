@@ -6,6 +6,7 @@ import { pathToFileURL } from "node:url";
 import { normalizePath, type Plugin, runnerImport } from "vite";
 import { pathOf } from "../../workers/command/project.js";
 import { EXTRAS } from "../extras.ts";
+import { virtualModules } from "./virtual_modules.ts";
 
 const specifier = (path: string) => JSON.stringify(normalizePath(pathOf(path)));
 
@@ -48,17 +49,15 @@ export function extras(): Plugin {
         importedByVite.set(file, module);
       }
     },
-    resolveId: (id) => (names.includes(id) ? `\0${id}` : undefined),
-    load(id) {
-      if (Object.hasOwn(MODULES, id.slice(1))) return MODULES[id.slice(1)]!();
-      const entry = contents.get(id.slice(1));
-      if (entry === undefined) return;
+    ...virtualModules(names, function (name) {
+      const entry = contents.get(name);
+      if (entry === undefined) return MODULES[name]!();
       const folder = dirname(pathOf(entry));
       for (const file of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
         if (file.includes(".")) this.addWatchFile(join(folder, file));
       }
       return content(pathOf(entry));
-    },
+    }),
   };
 }
 

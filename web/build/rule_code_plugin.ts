@@ -5,15 +5,12 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "vite";
 import { RULES } from "../watch/parts/account/rules/rules.ts";
-
-const MODULE = "virtual:rule-code";
+import { virtualModules } from "./virtual_modules.ts";
 
 export function ruleCode(): Plugin {
   return {
     name: "rule-code",
-    resolveId: (id) => id === MODULE ? `\0${MODULE}` : null,
-    load(id) {
-      if (id !== `\0${MODULE}`) return null;
+    ...virtualModules(["virtual:rule-code"], function () {
       const code = Object.values(RULES).flatMap(({ code }) => code).map((place) => {
         const [file, name] = place.split(" ");
         const path = fileURLToPath(new URL(`../../core/member/${file}`, import.meta.url));
@@ -21,7 +18,7 @@ export function ruleCode(): Plugin {
         return [place, functionIn(readFileSync(path, "utf8"), name!) ?? this.error(`there is no ${place}`)];
       });
       return `export default ${JSON.stringify(Object.fromEntries(code))}`;
-    },
+    }),
   };
 }
 

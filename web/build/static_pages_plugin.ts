@@ -8,7 +8,7 @@ import { readdir } from "node:fs/promises";
 import { basename, extname, resolve } from "node:path";
 import { build, type BuildOptions, type Plugin, type ResolvedConfig, type Rolldown } from "vite";
 import { extras } from "./extras_plugin.ts";
-import { lessons } from "#lessons/vite_plugin.ts";
+import { lessons } from "./lessons_plugin.ts";
 import type { Assets, renderPages } from "../static_pages/render.ts";
 
 const PLAIN_PATH =

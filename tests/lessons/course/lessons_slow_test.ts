@@ -19,7 +19,7 @@ import {
   ScenarioRunner,
 } from "#core/teaching/lessons/mod.ts";
 import { essayQuestions, lessonFiles, LESSONS_FOLDER, readCourse } from "#lessons/course.ts";
-import { courseModule } from "#lessons/vite_plugin.ts";
+import { courseModule } from "#web/build/lessons_plugin.ts";
 import { LANGUAGES } from "#core/base/language.ts";
 import { differenceText } from "../../scenarios/expectations.ts";
 

@@ -7,6 +7,7 @@ import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "vite";
 import { stampOf } from "../../../workers/command/stamps.js";
+import { virtualModules } from "#web/build/virtual_modules.ts";
 
 export interface Bundle {
   /** Declares `entries`: a function for the page, and one for the path of each worker. */
@@ -27,6 +28,7 @@ const SETTINGS = ["package.json", "package-lock.json", "vite.config.ts", "tests/
 export const PAGE_SOURCES: readonly string[] = [...FOLDERS, ...SETTINGS];
 /** They write files beside the page. */
 const UNUSED_PLUGINS = ["plain-pages", "licenses", "service-worker", "dev-server"];
+const ENTRIES = "virtual:entries";
 const WORKER_URL = /new Worker\(\s*new URL\("([^"]+)", import\.meta\.url\)/g;
 
 /** Builds the script, unless none of its sources has changed since the last build. */
@@ -78,7 +80,9 @@ async function build(): Promise<Bundle> {
       minify: false,
       cssMinify: false,
       target: "esnext",
-      lib: { entry: join(ROOT, "entries"), name: "entries", formats: ["iife"], cssFileName: "page" },
+      lib: { entry: ENTRIES, name: "entries", formats: ["iife"], cssFileName: "page" },
+      // Even without `minify`, Vite would parse the whole script again to remove dead code.
+      rolldownOptions: { input: ENTRIES, output: { minify: false } },
     },
   });
   const styles = output.find(({ fileName }) => fileName === "page.css").source;
@@ -91,21 +95,17 @@ function entries(): Plugin {
   const workers = ["workers", "extras"].flatMap((folder) =>
     filesIn(folder, /\/(jobs|live)\/(?!job_).*_worker\.ts$/)
   );
+  const loaders = [PAGE_ENTRY, ...workers].map((path) =>
+    `"${path}": () => import(${JSON.stringify(join(ROOT, path))})`
+  );
   return {
     name: "entries",
     enforce: "pre",
-    resolveId: (id) => pathOf(id) === "entries" ? "\0entries" : undefined,
-    load: (id) =>
-      id !== "\0entries"
-        ? undefined
-        : `export default { ${
-          [PAGE_ENTRY, ...workers].map((path) =>
-            `"${path}": () => import(${JSON.stringify(join(ROOT, path))})`
-          )
-        } };`,
-    transform(code, id) {
-      if (!code.includes("new Worker(")) return;
-      return code.replace(WORKER_URL, (_, path) => `new Worker("${pathOf(join(dirname(id), path))}"`);
+    ...virtualModules([ENTRIES], () => `export default { ${loaders} };`),
+    transform: {
+      filter: { code: "new Worker(" },
+      handler: (code, id) =>
+        code.replace(WORKER_URL, (_, path) => `new Worker("${pathOf(join(dirname(id), path))}"`),
     },
   };
 }

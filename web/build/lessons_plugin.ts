@@ -6,15 +6,14 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "vite";
 import { LANGUAGES } from "#core/base/language.ts";
+import { virtualModules } from "./virtual_modules.ts";
 
 export function lessons(): Plugin {
   return {
     name: "lessons",
-    resolveId: (id) => (id === "virtual:lessons" || id === "virtual:essay" ? `\0${id}` : undefined),
-    async load(id) {
-      if (id !== "\0virtual:essay" && id !== "\0virtual:lessons") return;
-      const { essayQuestions, LESSONS_FOLDER } = await import("./course.ts");
-      if (id === "\0virtual:essay") {
+    ...virtualModules(["virtual:lessons", "virtual:essay"], async function (name) {
+      const { essayQuestions, LESSONS_FOLDER } = await import("../../lessons/course.ts");
+      if (name === "virtual:essay") {
         for (const language of LANGUAGES) this.addWatchFile(`${LESSONS_FOLDER}essay/${language}.md`);
         return `export const questions = ${JSON.stringify(essayQuestions())};`;
       }
@@ -24,13 +23,13 @@ export function lessons(): Plugin {
         }
       }
       return await courseModule();
-    },
+    }),
   };
 }
 
 /** @throws Error that names every mistake by file and line. */
 export async function courseModule(): Promise<string> {
-  const { readCourse } = await import("./course.ts");
+  const { readCourse } = await import("../../lessons/course.ts");
   const { glossary, lessons, problems } = readCourse();
   if (problems.length > 0) {
     const lines = problems.map(({ file, line, message }) => `lessons/${file}:${line}: ${message}`);
