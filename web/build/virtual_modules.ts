@@ -10,7 +10,10 @@ type Generate = (this: Rolldown.PluginContext, name: string) => string | Promise
  *
  * @param names such as "virtual:lessons"; none has a character that is special in a regular expression.
  */
-export function virtualModules(names: readonly string[], generate: Generate): Pick<Plugin, "resolveId" | "load"> {
+export function virtualModules(
+  names: readonly string[],
+  generate: Generate,
+): Pick<Plugin, "resolveId" | "load"> {
   const anyName = `(${names.join("|")})`;
   return {
     resolveId: { filter: { id: new RegExp(`^${anyName}$`) }, handler: (id) => `\0${id}` },

@@ -22,8 +22,11 @@ import { captureTables, type KvTables, restoreTables } from "./tables.ts";
 import { countKeys, decideTxn, type KeyOp, mayFailHalfway, performTxn, refusalOfOps } from "./txn.ts";
 import { WriteTxn } from "./write_txn.ts";
 
-/** Records that one step of a compaction looks at by default, and up to a page more. Old runs depend on it. */
-const COMPACTION_STEP_RECORDS = 3_000;
+/**
+ * Records that one step of a compaction looks at, and up to a page more, in runs that predate
+ * `compactsInBackground`. Their hashes depend on it. A new member sets its own limit.
+ */
+const OLD_RUNS_STEP_RECORDS = 3_000;
 
 /** A request that reads or changes at least this many keys is applied in steps. */
 export const LONG_KEY_COUNT = 4_096;
@@ -48,7 +51,7 @@ export interface KvFigures {
 export interface Store {
   tables: KvTables;
   figures: KvFigures;
-  /** Replaces `COMPACTION_STEP_RECORDS`. */
+  /** Replaces `OLD_RUNS_STEP_RECORDS`. */
   compactionStepRecords?: number;
 }
 
@@ -175,6 +178,6 @@ function grantLease(store: Store, request: LeaseGrantRequest): LeaseGrantRespons
 }
 
 /** Removes some more of the compacted history. */
-export function compactOn({ tables, compactionStepRecords = COMPACTION_STEP_RECORDS }: Store): KvTables {
+export function compactOn({ tables, compactionStepRecords = OLD_RUNS_STEP_RECORDS }: Store): KvTables {
   return compactSome(tables, compactionStepRecords);
 }

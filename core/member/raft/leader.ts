@@ -188,7 +188,7 @@ export function handleAcknowledgement(
 
 function handleHeartbeatReply(core: RaftCore, reply: Message, progress: Progress): void {
   // On a slow link, heartbeats queue behind a large probe, and their replies arrive together. A full copy of
-  // the probe for each of them would block the link many times as long.
+  // the probe for each of them would block the link many times as long. Only old runs, like etcd, send them.
   const repeatsEmpty = core.options.repeatsProbesEmpty && progress.state === "probe" && progress.flowPaused;
   progress.flowPaused = false;
   // The member is reachable. Send again if it lags behind or is probed.

@@ -26,11 +26,6 @@ export interface RaftOptions {
    * yes. Without it, those wait for the next proposal. (§5.4.2, §8)
    */
   readonly emptyFirstEntry?: boolean;
-  /**
-   * A configuration counts as soon as it is in the log, as in the paper (§6). Default: when it is applied, as
-   * in etcd.
-   */
-  readonly configFromLog?: boolean;
   readonly readOnly: "safe" | "leaseBased";
   /** Largest total of entry bytes in one append. One entry is always sent, whatever its size. */
   readonly messageBytesMax: number;
@@ -44,7 +39,10 @@ export interface RaftOptions {
   readonly disableConfChangeValidation: boolean;
   /** Whether a leader steps down when it has applied its own removal. */
   readonly stepDownOnRemoval: boolean;
-  /** Whether a probe that is not answered yet is repeated without its entries. etcd repeats them. */
+  /**
+   * Whether a probe that is not answered yet is repeated without its entries. True in every new member. etcd
+   * repeats the entries, and so do replays of runs that predate `toleratesSlowLinks` (behaviour.ts).
+   */
   readonly repeatsProbesEmpty?: boolean;
   /** Draws the election timeouts. */
   readonly prng: Prng;

@@ -8,7 +8,7 @@ import { Prng } from "../../base/prng.ts";
 import type { RaftRefusal } from "./reasons.ts";
 import { stepMessage } from "./step.ts";
 import { countVote } from "./candidate.ts";
-import { type ConfChangeEntryKind, confChangeOf, type Proposal, unplaced } from "./conf_change_codec.ts";
+import { type ConfChangeEntryKind, type Proposal, unplaced } from "./conf_change_codec.ts";
 import { startCampaign } from "./election.ts";
 import {
   handleAcknowledgement,
@@ -21,7 +21,7 @@ import {
   transferLeadership,
   unreachableReported,
 } from "./leader.ts";
-import { changeConfig, EMPTY_CONFIG, equalConfigs, normalizeConfig } from "./membership.ts";
+import { changeConfig, EMPTY_CONFIG, normalizeConfig } from "./membership.ts";
 import type { Message } from "./message.ts";
 import type { RaftOptions } from "./options.ts";
 import { type OwnVote, RaftCore, type RaftCoreCapture, type RaftHost } from "./raft_core.ts";
@@ -127,7 +127,6 @@ export class RaftNode {
     this.#handedHardState = core.hardState();
     this.#handedSoftState = core.softState();
     this.#appliedConfig = config;
-    this.#followLog();
   }
 
   // ── ticks and messages ──
@@ -181,7 +180,6 @@ export class RaftNode {
    */
   step(message: Message): void {
     stepMessage(this.#core, message);
-    this.#followLog();
   }
 
   // ── requests ──
@@ -210,7 +208,6 @@ export class RaftNode {
     if (core.role === "leader") {
       const first = core.log.lastIndex + 1;
       const why = proposeAsLeader(core, proposals);
-      this.#followLog();
       return why === null ? { kind: "accepted", first, last: core.log.lastIndex } : { kind: "dropped", why };
     }
     if (core.role !== "follower" || core.leader === null) return NO_LEADER;
@@ -383,33 +380,6 @@ export class RaftNode {
     const payloadBytes = core.log.appliedTo(Math.max(index, core.log.applied));
     maybeLeaveJoint(core);
     core.uncommittedBytes = Math.max(0, core.uncommittedBytes - payloadBytes);
-    this.#followLog();
-  }
-
-  /**
-   * With `configFromLog`, switches to the latest configuration in the log. This also reverts an overwritten
-   * change.
-   */
-  #followLog(): void {
-    const core = this.#core, { log } = core;
-    if (!core.options.configFromLog || log.hasPendingSnapshot()) return;
-    let config = this.#appliedConfig;
-    for (const entry of log.applied < log.lastIndex ? log.slice(log.applied + 1, log.lastIndex) : []) {
-      const change = confChangeOf(core.host.codec, entry);
-      const result = change && changeConfig(config, change);
-      if (result?.kind === "changed") config = result.config;
-    }
-    if (!equalConfigs(config, core.config)) this.#switchTo(config, new Set());
-    // A leader without a vote leads until the configuration is committed. (Paper §6)
-    const hasNoVote = [config, this.#appliedConfig].every(({ learners }) => learners.includes(core.id));
-    if (hasNoVote && core.role !== "follower") core.becomeFollower(core.term, null);
-  }
-
-  #switchTo(config: ConfState, dropped: ReadonlySet<MemberId>): void {
-    const core = this.#core;
-    core.tracker.switchTo(config, dropped, core.log.lastIndex);
-    core.emit({ kind: "config", config });
-    if (core.role === "leader") reconfigured(core);
   }
 
   /**
@@ -422,11 +392,21 @@ export class RaftNode {
     const result = changeConfig(this.#appliedConfig, change);
     if (result.kind === "impossible") assert(false, `a committed change cannot be applied: ${result.why}`);
     this.#appliedConfig = result.config;
-    if (core.log.hasPendingSnapshot() || core.options.configFromLog) return result.config;
-
-    core.traceStep("ApplyConfChange", { change, next: result.config });
-    this.#switchTo(result.config, result.dropped);
+    if (!core.log.hasPendingSnapshot()) this.onChangeApplied(change, result.dropped);
     return result.config;
+  }
+
+  /** As in etcd, a change takes effect when it is applied. */
+  protected onChangeApplied(change: ConfChange, dropped: ReadonlySet<MemberId>): void {
+    this.#core.traceStep("ApplyConfChange", { change, next: this.#appliedConfig });
+    this.switchTo(this.#appliedConfig, dropped);
+  }
+
+  protected switchTo(config: ConfState, dropped: ReadonlySet<MemberId>): void {
+    const core = this.#core;
+    core.tracker.switchTo(config, dropped, core.log.lastIndex);
+    core.emit({ kind: "config", config });
+    if (core.role === "leader") reconfigured(core);
   }
 
   /** Removes the entries up to `index`, which the host's snapshot covers. Requires index <= applied. */
@@ -435,6 +415,10 @@ export class RaftNode {
   }
 
   // ── views ──
+
+  protected get core(): RaftCore {
+    return this.#core;
+  }
 
   get term(): Term {
     return this.#core.term;
@@ -498,7 +482,7 @@ export class RaftNode {
   static restore(options: RaftOptions, capture: RaftNodeCapture, host: RaftHost): RaftNode {
     // Constructed with empty state and without a draw from the host's generator; then the captured state is
     // set.
-    const node = new RaftNode(
+    const node = new this(
       { ...options, prng: new Prng(0), onEvent: () => {}, onStep: undefined },
       NOTHING_RECOVERED,
       host,

@@ -8,7 +8,6 @@ import type { Pace, Steps } from "../../base/steps.ts";
 import { LONG_KEY_COUNT } from "../kv/apply.ts";
 import type { KvWriteRequest } from "../kv/requests.ts";
 import type { Raft } from "../raft/raft.ts";
-import type { RaftRules } from "../raft/rules.ts";
 import type { Entry } from "../raft/types.ts";
 import { confChangeCodec } from "../wire/conf_change_codec.ts";
 import {
@@ -23,7 +22,6 @@ import type { MembershipChange } from "../membership/cluster_members.ts";
 import { isLongTxnEntry } from "../wire/write_codec.ts";
 import { changeOf, entryIdOf } from "../membership/membership_entry.ts";
 import type { ConsensusListener } from "./consensus_listener.ts";
-import { isRepeated } from "./numbered_command.ts";
 import type { Proposals } from "./proposals.ts";
 import type { StateMachine } from "./state_machine.ts";
 
@@ -38,16 +36,14 @@ export interface ApplyTarget {
   readonly listener: ConsensusListener;
   /** Counts the keys that the step has changed or read. */
   readonly pace: Pace;
-  /** Under the paper's literal rules, a conf change only gives or takes votes. */
-  readonly changesOnlyVotes?: boolean;
-  /** For students' rules only: whether a client's numbered command is executed. */
-  readonly serves?: RaftRules["servesCommand"];
   readonly learnerCountMax?: number;
   /** Called for an entry that has no effect here, although it may have one on other members. */
   readonly onSkipped: (index: LogIndex, why: string) => void;
   /** Called after each conf change entry, before its client gets a response. */
   readonly onMembersChanged: () => void;
 }
+
+export type Applier = typeof applyEntry;
 
 /**
  * Applies one entry.
@@ -88,12 +84,6 @@ export function applyEntry(
     if (listener.needsHistory) return "later";
   }
   if (isRecent) proposals.addSeen(command.id);
-  if (target.serves !== undefined && isRepeated(request, machine, target.serves)) {
-    machine.applyNothing(index);
-    const answer = { kind: "put", revision: machine.kv.revision, prevKv: null } as const;
-    listener.onApplied({ index, entryId: command.id, request, answer, changes: null });
-    return null;
-  }
   const keyCount = machine.keyCountOf(request);
   if (keyCount >= LONG_KEY_COUNT) return applyInSteps(index, command, target);
   pace.spend(keyCount + Math.floor(entry.data.length / BYTES_PER_WORK));
@@ -127,10 +117,6 @@ function applyConfChange(entry: Entry, target: ApplyTarget): void {
   const { machine, raft, listener, onMembersChanged } = target;
   assert(entry.kind !== "normal", `entry ${entry.index} holds no membership change`);
   const confChange = confChangeCodec.decode(entry.kind, entry.data);
-  if (target.changesOnlyVotes) {
-    machine.applyNothing(entry.index);
-    return machine.members.setLearners(raft.applyConfChange(confChange).learners);
-  }
   const change = changeOf(confChange);
   const answer = change
     ? machine.applyMembership(entry.index, change, target.learnerCountMax)

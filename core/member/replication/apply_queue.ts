@@ -5,10 +5,11 @@ import type { LogIndex } from "../../base/ids.ts";
 import { Pace, type Steps } from "../../base/steps.ts";
 import { LONG_KEY_COUNT } from "../kv/apply.ts";
 import type { Entry } from "../raft/types.ts";
-import { applyEntry, type ApplyTarget, longEntry } from "./applier.ts";
+import { type Applier, type ApplyTarget, longEntry } from "./applier.ts";
 import { SEEN_COUNT_MAX } from "./proposals.ts";
 
 export interface ApplyHost {
+  readonly applyEntry: Applier;
   target(pace: Pace): ApplyTarget;
   onApplied(appliedBefore: LogIndex): void;
 }
@@ -79,6 +80,7 @@ export class ApplyQueue {
   }
 
   #applyAll(entries: readonly Entry[]): void {
+    const { applyEntry } = this.#host;
     const target = this.#host.target(this.#pace), appliedBefore = target.machine.applied;
     for (let i = 0; i < entries.length; i++) {
       const isOver = i > 0 && this.#pace.left <= 0;

@@ -1,7 +1,9 @@
 // Raft's options, made from the member's. Limits that no flag sets are etcd's.
 
 import type { Prng } from "../../base/prng.ts";
+import { LITERAL_NODE } from "../raft/literal_node.ts";
 import type { RaftOptions } from "../raft/options.ts";
+import { RAFT_NODE, type RaftAlgorithm } from "../raft/raft.ts";
 import type { RaftEvent } from "../raft/ready.ts";
 import { predates } from "../behaviour.ts";
 import type { MemberOptions } from "../options.ts";
@@ -23,7 +25,6 @@ export function raftOptionsOf(
     preVote: rules.preVote,
     checkQuorum: rules.checkQuorum,
     emptyFirstEntry: rules.emptyFirstEntry ?? true,
-    configFromLog: rules.literal ?? false,
     readOnly: "safe",
     messageBytesMax: APPEND_BYTES_MAX,
     inflightMessagesMax: INFLIGHT_MESSAGES_MAX,
@@ -36,4 +37,9 @@ export function raftOptionsOf(
     onEvent,
     ...raft,
   };
+}
+
+/** A real member always runs `RaftNode`. */
+export function algorithmOf({ algorithm, rules }: MemberOptions): RaftAlgorithm {
+  return algorithm ?? (rules.literal ? LITERAL_NODE : RAFT_NODE);
 }

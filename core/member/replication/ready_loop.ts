@@ -49,7 +49,10 @@ interface Parts {
   readonly state: HardStateOnDisk;
   /** In the paper, the commit index is volatile. (Figure 2) */
   readonly savesCommit: boolean;
-  /** Whether the file of a leader's snapshot is on disk before Raft sees it. (incoming_snapshot.ts) */
+  /**
+   * Whether the file of a leader's snapshot is on disk before Raft sees it (incoming_snapshot.ts). False only in
+   * replays of runs that predate `survivesTightDisk`.
+   */
   readonly isSnapshotStored: boolean;
 }
 

@@ -39,7 +39,10 @@ export interface WalBatch {
   readonly entries: readonly Entry[];
   /** A snapshot from the leader. It replaces the whole log before `entries`. */
   readonly snapshot: Snapshot | null;
-  /** Whether an earlier write holds that snapshot's file, so that only its mark is missing. */
+  /**
+   * Whether an earlier write holds that snapshot's file, so that only its mark is missing. True in every new
+   * member. Replays of runs that predate `survivesTightDisk` (behaviour.ts) write both at once.
+   */
   readonly isSnapshotStored?: boolean;
 }
 
