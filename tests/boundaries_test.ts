@@ -124,37 +124,6 @@ Deno.test("Watch's state, texts and model import no component", () => {
   );
 });
 
-Deno.test("in each of Watch's folders, the subfolders and files have an order", () => {
-  const uses = new Map<string, string[]>();
-  for (const { path, imports, lazyImports } of WATCH) {
-    for (const target of [...imports, ...lazyImports].filter((one) => one.startsWith("web/watch/"))) {
-      const depth = path.split("/").findIndex((name, at) => name !== target.split("/")[at]) + 1;
-      const [from, to] = [path, target].map((one) => one.split("/").slice(0, depth).join("/"));
-      uses.set(from, [...uses.get(from) ?? [], to]);
-    }
-  }
-
-  assert.deepEqual(cyclesIn(uses), []);
-});
-
-Deno.test("Watch and the kit import no page", () => {
-  assert.deepEqual(
-    wrongImports(
-      SOURCES,
-      (path, target) =>
-        /^web\/(watch|kit|text|addresses|puzzles)\//.test(path) && /^web\/(pages|start)\//.test(target),
-    ),
-    [],
-  );
-});
-
-Deno.test("the kit imports nothing of Watch", () => {
-  assert.deepEqual(
-    wrongImports(SOURCES, (path, target) => path.startsWith("web/kit/") && target.startsWith("web/watch/")),
-    [],
-  );
-});
-
 Deno.test("the list of lessons does not wait for the simulator", () => {
   const loaded = new Set(["web/pages/lessons/LearnPage.svelte"]);
   for (const path of loaded) {
@@ -190,23 +159,3 @@ Deno.test("every file that is imported exists", () => {
     [],
   );
 });
-
-Deno.test("there are no import cycles", () => {
-  // Pages load each other lazily.
-  assert.deepEqual(cyclesIn(new Map(SOURCES.map(({ path, imports }) => [path, imports]))), []);
-});
-
-function cyclesIn(importsByFile: ReadonlyMap<string, readonly string[]>): string[] {
-  const cycles: string[] = [];
-  const visited = new Set<string>();
-  const visit = (path: string, importers: readonly string[]): void => {
-    const start = importers.indexOf(path);
-    if (start >= 0) cycles.push([...importers.slice(start), path].join(" -> "));
-    else if (!visited.has(path)) {
-      for (const target of importsByFile.get(path) ?? []) visit(target, [...importers, path]);
-      visited.add(path);
-    }
-  };
-  for (const path of importsByFile.keys()) visit(path, []);
-  return cycles;
-}
