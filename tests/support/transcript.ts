@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { diffLines } from "#core/base/diff_lines.ts";
+import { withoutClockReadings } from "./clock_readings.ts";
 import { ROOT } from "./dom/bundle.ts";
 
 export const TRANSCRIPTS_FOLDER = "tests/transcripts";
@@ -39,7 +40,8 @@ export class Transcript {
 
   /** Fails unless the page's lines are the stored ones. With `--rewrite`, it stores them instead. */
   compare(pageLines: readonly string[]): void {
-    const lines = this.#testFile === USUAL_TEXT_TEST ? pageLines : countUsual(pageLines, usualLines());
+    const masked = pageLines.map(withoutClockReadings);
+    const lines = this.#testFile === USUAL_TEXT_TEST ? masked : countUsual(masked, usualLines());
     if (IS_REWRITING) return this.#store(lines);
     const stored = readSections(this.#testFile).get(this.#name);
     const command = `./flotilla test ${this.#testFile} --rewrite`;
