@@ -40,7 +40,17 @@ export class SmallClone {
   constructor(root: string, registry: MockRegistry) {
     this.root = root;
     this.#registry = registry;
-    for (const path of [".npmrc", "flotilla", "bin", "workers/bundle", "workers/command", "workers/routes"]) {
+    for (
+      const path of [
+        ".npmrc",
+        "flotilla",
+        "bin",
+        "workers/build",
+        "workers/bundle",
+        "workers/command",
+        "workers/routes",
+      ]
+    ) {
       cpSync(pathOf(path), `${root}/clone/${path}`, { recursive: true });
     }
     this.write("clone/workers/command/extras.js", "export const EXTRAS = [];");

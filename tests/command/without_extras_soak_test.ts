@@ -31,7 +31,7 @@ browserTest("without extras/, Watch, a lesson and Sizing work", "harness", async
   await page.getByRole("button", { name: "More", exact: true }).click();
   assert.equal(await page.getByRole("link", { name: /Write Raft|Incidents/ }).count(), 0);
   await page.goto(`${url}#/learn/election`);
-  await page.getByRole("radio").first().waitFor();
+  await page.getByRole("button", { name: "Three", exact: true }).waitFor();
   await page.goto(`${url}#/lab?sites=3+2`);
   await page.getByText(/Survives losing any two members/).first().waitFor();
 
