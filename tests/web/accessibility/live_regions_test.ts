@@ -8,7 +8,7 @@ const COMPONENTS = readdirSync(WEB, { recursive: true, encoding: "utf8" })
   .filter((path) => path.endsWith(".svelte"))
   .map((path) => path.replaceAll("\\", "/"))
   .toSorted();
-const MAIN_PAGES = /^(app|embed|puzzles|watch|pages\/(attach|lessons|sizing))\//;
+const MAIN_PAGES = /^(start|shell|embed|puzzles|watch|pages\/(attach|lessons|sizing))\//;
 
 const componentsWith = (pattern: RegExp) =>
   COMPONENTS.filter((path) => pattern.test(readFileSync(new URL(path, WEB), "utf8")));
@@ -23,7 +23,7 @@ Deno.test("on the main pages, only a field's error is an alert", () => {
   const found = componentsWith(/role="alert"/).filter((path) => MAIN_PAGES.test(path));
 
   assert.deepEqual(found, [
-    "pages/attach/connection/ConnectForm.svelte",
+    "pages/attach/panels/ConnectForm.svelte",
     "pages/attach/panels/KeysPane.svelte",
     "pages/lessons/StepColumn.svelte",
     "pages/sizing/description/PlacementInput.svelte",

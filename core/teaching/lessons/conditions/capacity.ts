@@ -1,4 +1,4 @@
-// Lesson conditions about a full database and slow disks. course/condition_table.ts describes each one.
+// Lesson conditions about a full database and slow disks. condition_table.ts describes each one.
 
 import type { LessonMoment } from "../lesson_events.ts";
 import { completedOperation, type ConditionMonitor, isOk, isWrite, until, when } from "./parts.ts";

@@ -1,4 +1,4 @@
-// Win conditions of the challenges, such as an outage while a majority is running. course/condition_table.ts
+// Win conditions of the challenges, such as an outage while a majority is running. condition_table.ts
 // describes each one.
 
 import type { Term } from "#core/base/ids.ts";

@@ -1,4 +1,4 @@
-// Lesson conditions about committing entries and about cluster size. course/condition_table.ts describes each
+// Lesson conditions about committing entries and about cluster size. condition_table.ts describes each
 // one.
 
 import type { LogIndex, MemberId, Term } from "#core/base/ids.ts";

@@ -1,5 +1,5 @@
 // Lesson conditions about disks: torn writes, log recovery, snapshots and wiped members.
-// course/condition_table.ts describes each one.
+// condition_table.ts describes each one.
 
 import { fromUtf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";

@@ -1,4 +1,4 @@
-// Lesson conditions about elections, split votes and PreVote. course/condition_table.ts describes each one.
+// Lesson conditions about elections, split votes and PreVote. condition_table.ts describes each one.
 
 import type { MemberId, Term } from "#core/base/ids.ts";
 import {

@@ -1,4 +1,4 @@
-// Lesson conditions about membership changes. course/condition_table.ts describes each one.
+// Lesson conditions about membership changes. condition_table.ts describes each one.
 
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";

@@ -1,4 +1,4 @@
-// Lesson conditions about partitions, stale reads and stale leaders. course/condition_table.ts describes each
+// Lesson conditions about partitions, stale reads and stale leaders. condition_table.ts describes each
 // one.
 
 import { toHex } from "#core/base/bytes.ts";

@@ -1,4 +1,4 @@
-// Lesson conditions about client retries and duplicate writes. course/condition_table.ts describes each one.
+// Lesson conditions about client retries and duplicate writes. condition_table.ts describes each one.
 
 import { fromUtf8 } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";

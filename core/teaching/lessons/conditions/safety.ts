@@ -1,5 +1,5 @@
 // Lesson conditions about leader completeness, and about committing entries from earlier terms (Figure 8 of
-// the Raft paper). course/condition_table.ts describes each one.
+// the Raft paper). condition_table.ts describes each one.
 
 import type { MemberId } from "#core/base/ids.ts";
 import { isQuorum } from "#core/member/raft/quorum.ts";

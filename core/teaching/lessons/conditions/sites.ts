@@ -1,4 +1,4 @@
-// Lesson conditions about site failures, leader placement and forced restarts. course/condition_table.ts
+// Lesson conditions about site failures, leader placement and forced restarts. condition_table.ts
 // describes each one.
 
 import { fromUtf8 } from "#core/base/bytes.ts";

@@ -1,4 +1,4 @@
-// Lesson conditions about bootstrapping a cluster. course/condition_table.ts describes each one.
+// Lesson conditions about bootstrapping a cluster. condition_table.ts describes each one.
 
 import type { LessonMoment } from "../lesson_events.ts";
 import { type ConditionMonitor, eventOfKind, when } from "./parts.ts";

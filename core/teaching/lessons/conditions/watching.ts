@@ -1,4 +1,4 @@
-// Lesson conditions about proxies, watches and leases. course/condition_table.ts describes each one.
+// Lesson conditions about proxies, watches and leases. condition_table.ts describes each one.
 
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import type { Revision, Term } from "#core/base/ids.ts";
