@@ -18,6 +18,7 @@ export type ProfileName = "teaching" | "etcd";
 export type RulesName = "etcd" | "textbook" | "paper";
 const RULES_NAMES: readonly unknown[] = ["etcd", "textbook", "paper"] satisfies readonly RulesName[];
 
+/** The presets. `timingOfPlan` has the timers of a cluster. */
 export const TIMING: Readonly<Record<ProfileName, Timing>> = { teaching: TEACHING_TIMING, etcd: ETCD_TIMING };
 
 export interface ClusterPlan extends PlannedSites {
@@ -45,6 +46,18 @@ export interface ClusterPlan extends PlannedSites {
   readonly learner?: StudentCode;
   /** Default: the addresses of etcd's tutorials. */
   readonly addresses?: AddressPlan;
+}
+
+/** The timers that the members of a cluster are configured with. */
+export function timingOfPlan({ profile, limits }: Pick<ClusterPlan, "profile" | "limits">): Timing {
+  const usual = TIMING[profile];
+  return limits?.electionTicks === undefined ? usual : { ...usual, electionTicks: limits.electionTicks };
+}
+
+/** Whether a cluster's timers are those of its profile, and random. */
+export function hasPresetTimers(plan: Pick<ClusterPlan, "profile" | "limits" | "broken">): boolean {
+  const isUsual = timingOfPlan(plan).electionTicks === TIMING[plan.profile].electionTicks;
+  return isUsual && plan.broken !== "randomTimeouts";
 }
 
 /**

@@ -17,7 +17,7 @@ pageTest("equal outcomes in a row are one line, which Why? unfolds", "blank", as
   });
   const failures = page.locator("[data-outcome=failed]");
 
-  await failures.getByText("5 writes, x=3 to x=7: Timed out").waitFor();
+  await failures.getByText("5 writes, including x=3 and x=7: Timed out").waitFor();
   await expect(failures).toHaveCount(1);
   await failures.getByRole("button", { name: "Why?" }).click();
   await expect(failures).toHaveCount(5);

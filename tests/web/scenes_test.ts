@@ -34,7 +34,7 @@ pageTest(
     await says(page, /won term.*was still the leader/);
     await startOver();
     await choose("Isolate a follower");
-    await says(page, /campaigned in terms \d+ to \d+ while it could not reach a quorum/);
+    await says(page, /campaigned (for .*s )?in terms \d+ to \d+ while it could not reach a quorum/);
     await startOver();
     await choose("Cause a split vote");
     await says(page, /campaigned in|is asking for votes/);

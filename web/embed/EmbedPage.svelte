@@ -7,6 +7,8 @@ import { situationOf } from "#core/cluster/frame/situation.ts";
 import { innerHeight, innerWidth } from "svelte/reactivity/window";
 import { getChapters } from "../watch/state/chapters.svelte.ts";
 import { stepHeadline } from "../watch/parts/headline/step_headline.ts";
+import { stormHeadline } from "../watch/parts/headline/storm_headline.ts";
+import { accountWords } from "../watch/text/account/phrasing.ts";
 import LogMatrix from "../watch/parts/log/LogMatrix.svelte";
 import SpeedControl from "../watch/parts/playback/SpeedControl.svelte";
 import { embedRoom } from "./room.ts";
@@ -46,6 +48,7 @@ const page = setPage(setSession(session).page);
 
 const chapters = getChapters();
 const step = $derived(stepHeadline(session.display.step, chapters, page));
+const storm = $derived(stormHeadline(session.display.moment, chapters.account, accountWords(page)));
 
 const paused = $derived(session.display.frame.clock.paused);
 /** The introduction is shown until the clock first runs. */
@@ -147,7 +150,8 @@ $effect(() => {
     {:else}
       <div class="state no-shrink">
         <p class="caption phrases size-md" data-step={step ? "" : undefined}>
-          <RichText rich={step ?? page.text.situation(situationOf(session.display.frame))} />
+          <RichText
+            rich={step ?? storm?.lines[0] ?? page.text.situation(situationOf(session.display.frame))} />
         </p>
       </div>
       {#if room.hasChapters}<WhatHappened />{:else}<div class="second"><WhatHappened isBrief /></div>{/if}

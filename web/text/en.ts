@@ -110,10 +110,12 @@ export const en = {
     },
     /** The two clocks that a cluster can be built with. */
     clocks: { teaching: "short timeouts", etcd: "etcd’s timeouts" },
-    clocksTitle: {
-      teaching: "Heartbeat every 60 ms, election timeout 180 to 330 ms: easy to watch",
-      etcd: "Heartbeat every 100 ms, election timeout 1 to 2 s, as in etcd",
-    },
+    clocksTitle: (heartbeatMs: number, timeouts: string) =>
+      `Heartbeat every ${heartbeatMs} ms, election timeout ${timeouts}`,
+    clocksNote: { teaching: ": easy to watch", etcd: ", as in etcd" },
+    timeouts: (range: readonly number[], isSeconds: boolean) =>
+      `${range.join(" to ")} ${isSeconds ? "s" : "ms"}`,
+    ownClock: (timeouts: string) => `a timeout of ${timeouts}`,
     rulesAsk: (rules: string) => `Start a new cluster (${rules})?`,
     startOver: "Start over",
     keep: "Keep this one",

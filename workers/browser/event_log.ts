@@ -67,12 +67,17 @@ export class EventLog {
    * Batches can overtake each other by some milliseconds, so an event is inserted by its time. Its number
    * gives the order in which the page received it.
    */
-  addEvent(reportedMs: number, member: MemberId | null, event: ClusterEvent["event"]): void {
+  addEvent(
+    reportedMs: number,
+    member: MemberId | null,
+    event: ClusterEvent["event"],
+    notes?: Pick<ClusterEvent, "deliveries">,
+  ): void {
     const atMs = Math.max(reportedMs, this.#settledMs);
     let place = this.#events.length;
     while (place > 0 && this.#events[place - 1]!.atMs > atMs) place -= 1;
     // Make a new list, because the old one can be in a frame that is still drawn.
-    const entry: ClusterEvent = { number: this.#nextNumber++, atMs, member, event };
+    const entry: ClusterEvent = { number: this.#nextNumber++, atMs, member, event, ...notes };
     this.#events = this.#events.toSpliced(place, 0, entry);
     keepByTime(this.#archive, entry);
     if (this.#events.length > EVENT_COUNT_MAX) this.#events = this.#events.slice(-EVENT_COUNT_MAX);

@@ -13,6 +13,7 @@ import { Ledger } from "./ledger.ts";
 import type { ElectionLine, Line, Section } from "./lines.ts";
 import { LogChanges, membershipChange } from "./log_changes.ts";
 import { Requests } from "./requests.ts";
+import type { StormChange } from "./storms.ts";
 
 export interface Account {
   readonly sections: readonly Section[];
@@ -20,6 +21,8 @@ export interface Account {
   readonly newest: Line | null;
   /** Each member's latest campaign for real votes. */
   readonly campaigns: readonly ElectionLine[];
+  /** Each change of the storm that the cluster is in, oldest first. `stormAt` reads them. */
+  readonly storms: readonly StormChange[];
   /** Includes added and removed members that are missing from the frame. */
   readonly names: ReadonlyMap<MemberId, string>;
   /** Old lines that were dropped to stay within the limits. */
@@ -46,11 +49,19 @@ export class AccountBuilder {
   get account(): Account {
     const { sections, newest, droppedCount } = this.#ledger;
     const campaigns = [...this.#elections.campaigns.values()];
-    return { sections, newest, droppedCount, campaigns, names: this.#cluster.names };
+    const storms = this.#elections.storms.changes;
+    return { sections, newest, droppedCount, campaigns, storms, names: this.#cluster.names };
   }
 
-  take({ number, atMs, member, event, cause, isScripted, unnumbered = [] }: ClusterEvent): void {
+  /** No event is missing before this time. A storm ends when a leader lasts, which no event reports. */
+  passTo(ms: number): void {
+    this.#elections.storms.passTo(ms);
+  }
+
+  take(one: ClusterEvent): void {
+    const { number, atMs, member, event, cause, isScripted, unnumbered = [] } = one;
     if (event.kind === "operator" && event.verb.endsWith("Clock")) return;
+    this.passTo(atMs);
     this.#ledger.nowMs = atMs;
     this.#ledger.pressId = undefined;
     this.#ledger.isScripted = isScripted ?? false;
@@ -61,6 +72,7 @@ export class AccountBuilder {
       this.#requests.take(earlier.member, earlier.event);
       this.#logs.take(earlier.member, earlier.event, earlier.atMs);
     }
+    this.#elections.takeNotes(one);
     if (cause) this.#takeAction(cause);
     if (event.kind !== "operator") this.#takeTrace(member!, event);
     else if (!event.isAnnounced) this.#takeAction(event);
@@ -84,8 +96,10 @@ export class AccountBuilder {
       const { member, requestId } = action;
       return this.#requests.take(member, { kind: "responded", requestId, outcome: CANCELLED });
     }
-    if (this.#faults.take(event)) this.#elections.closeLines();
+    if (event.verb === "newTerm") return this.#elections.storms.observeTerm(Number(event.names[0]));
+    if (this.#faults.take(event)) this.#elections.startAfresh();
     if (action?.kind === "crash") this.#stop(action.member);
+    if (action) this.#elections.leadership.review();
     if (action?.kind === "wipe") this.#requests.wipe(action.member);
     if (action?.kind === "force" || action?.kind === "restoreSnapshot") {
       this.#requests.committed.force(action.member);
@@ -110,6 +124,7 @@ export class AccountBuilder {
     this.#logs.take(member, event);
     this.#requests.take(member, event);
     this.#cluster.take(member, event);
+    if (["role", "stopped", "recovered"].includes(event.kind)) this.#elections.leadership.review();
     if (event.kind === "stopped") {
       this.#ledger.add({ kind: "stopped", member, why: event.why });
       this.#stop(member);

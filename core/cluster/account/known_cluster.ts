@@ -9,7 +9,7 @@ import type { ClusterFrame } from "../frame/frame.ts";
 import { nameAt } from "../identity.ts";
 import { type ClusterLinks, HEALTHY_LINKS, isLinkAction, linksAfter } from "../actions/link_changes.ts";
 import { isCut } from "../network/links.ts";
-import { type ClusterPlan, linkDelaysOf } from "../plan.ts";
+import { type ClusterPlan, linkDelaysOf, timingOfPlan } from "../plan.ts";
 import { counts, type Obstacle, type Overtaking, type Part, type Tally } from "./lines.ts";
 
 /** The state before the first event of a recording that begins in the middle of a run. */
@@ -42,6 +42,8 @@ export class KnownCluster {
   /** After a forced restart, or a start on a wiped disk, there can be two clusters. */
   isForced: boolean;
 
+  /** The length of a tick at each member whose clock was changed. */
+  readonly #ticksMs = new Map<MemberId, number>();
   readonly #wiped = new Set<MemberId>();
   /** Told to start. A start is finished once the member has reported it. */
   readonly #starting = new Set<MemberId>();
@@ -52,7 +54,8 @@ export class KnownCluster {
     this.isSafe = plan.broken === undefined && plan.learner === undefined && !this.isForced;
     if (origin === null) return;
     this.links = { cuts: origin.cuts, troubles: origin.troubles ?? [] };
-    for (const { id, state, view } of origin.members) {
+    for (const { id, state, view, tickEveryMs } of origin.members) {
+      if (tickEveryMs !== undefined) this.#ticksMs.set(id, tickEveryMs);
       const isAlive = state === "running" || state === "paused";
       const role = !isAlive || view === null || view.role === "learner" ? "follower" : view.role;
       this.members.set(id, { role, term: view?.term ?? 0, state: isAlive ? state : "down" });
@@ -78,6 +81,7 @@ export class KnownCluster {
     ) {
       this.#member(action.member).state = action.kind === "pause" ? "paused" : "running";
     }
+    if (action.kind === "clock") this.#ticksMs.set(action.member, action.tickEveryMs);
     if (action.kind === "wipe") this.#wiped.add(action.member);
     if (action.kind === "force" || action.kind === "restoreSnapshot") {
       this.isForced = true;
@@ -110,6 +114,11 @@ export class KnownCluster {
     if (event.role !== "leader") return;
     this.config = event.facts?.config ?? null;
     this.ledTerm = Math.max(this.ledTerm, event.term);
+  }
+
+  /** How long this many ticks of a member take. */
+  durationMs(id: MemberId, ticks: number): number {
+    return Math.round(ticks * (this.#ticksMs.get(id) ?? timingOfPlan(this.plan).tickMs));
   }
 
   /** What keeps a message from arriving; null if nothing is known to. */

@@ -4,8 +4,9 @@
 
 import type { MemberId, Term } from "../../base/ids.ts";
 import type { ClusterFrame, Flight, HostedMember } from "./frame.ts";
-import { connectedGroups, type LinkQuality, type LinkState, linkState } from "../network/links.ts";
-import { ETCD_TIMING, TEACHING_TIMING, type Timing } from "../../member/options.ts";
+import { connectedGroups, isCut, type LinkQuality, type LinkState, linkState } from "../network/links.ts";
+import type { Timing } from "../../member/options.ts";
+import { timingOfPlan } from "../plan.ts";
 import { answersTo, isUp, type Quorum, quorumIn } from "./quorum.ts";
 import { Failure } from "../../base/reason.ts";
 import { REASONS } from "../reasons.ts";
@@ -59,7 +60,12 @@ export function discOf(member: HostedMember): Disc {
 }
 
 export function timingOf(frame: ClusterFrame): Timing {
-  return frame.plan.profile === "teaching" ? TEACHING_TIMING : ETCD_TIMING;
+  return timingOfPlan(frame.plan);
+}
+
+/** How long a tick of this member takes, which differs from the configured time under a fast or slow clock. */
+export function tickMsOf(frame: ClusterFrame, member: HostedMember): number {
+  return member.tickEveryMs ?? timingOf(frame).tickMs;
 }
 
 /** The link's fault in its worse direction. */
@@ -197,7 +203,8 @@ export function nextToTimeOut(frame: ClusterFrame): { member: HostedMember; tick
     if (view.role !== "follower") continue;
     const ticksLeft = view.timer.deadlineTicks - view.timer.elapsedTicks;
     // Members tick at different moments, so whole ticks would rank two close timers differently at each tick.
-    const { tickEveryMs = timingOf(frame).tickMs, nextTickAtMs = member.viewAtMs + tickEveryMs } = member;
+    const tickEveryMs = tickMsOf(frame, member);
+    const { nextTickAtMs = member.viewAtMs + tickEveryMs } = member;
     const atMs = nextTickAtMs + (ticksLeft - 1) * tickEveryMs;
     if (best === null || atMs < best.atMs) best = { member, ticksLeft, atMs };
   }
@@ -206,21 +213,27 @@ export function nextToTimeOut(frame: ClusterFrame): { member: HostedMember; tick
 
 export type VoteMark = "yes" | "coming" | "none" | "no" | "cut";
 
-/** The response of each member to a candidate, in member order. */
+/** The response of each member to a candidate's present campaign, in member order. */
 export function voteMarks(
   frame: ClusterFrame,
   candidate: HostedMember,
   flights: readonly Flight[],
 ): VoteMark[] {
+  const { role, term = 0 } = candidate.view ?? {};
+  // A pre-vote is for the term that the candidate has not entered yet.
+  const awaited = role === "preCandidate"
+    ? { kind: "preVoteReply", term: term + 1 }
+    : { kind: "voteReply", term };
+  const grants = flights.filter(({ kind, to, summary, reject, dropped }) =>
+    kind === awaited.kind && to === candidate.id && !reject && !dropped &&
+    (typeof summary === "string" || summary.term === awaited.term)
+  );
   return frame.members.map((voter) => {
     const vote = candidate.view?.votes.find((heard) => heard.voter === voter.id);
     if (vote) return vote.granted ? "yes" : "no";
     if (voter.id === candidate.id) return "coming";
-    const answers = flights.some((flight) =>
-      flight.from === voter.id && flight.to === candidate.id && !flight.dropped && !flight.reject &&
-      (flight.kind === "voteReply" || flight.kind === "preVoteReply")
-    );
-    if (answers) return "coming";
+    const isOnItsWay = grants.some(({ from }) => from === voter.id);
+    if (isOnItsWay && !isCut(frame.cuts, voter.id, candidate.id)) return "coming";
     return isUp(voter) && linkState(frame.cuts, candidate.id, voter.id) === "open" ? "none" : "cut";
   });
 }

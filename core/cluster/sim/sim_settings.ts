@@ -2,11 +2,10 @@
 // chooses.
 
 import type { LinkSettings } from "../network/links.ts";
-import { type ClusterLimits, type ClusterPlan, linkDelaysOf, type RulesName } from "../plan.ts";
+import { type ClusterLimits, type ClusterPlan, linkDelaysOf, type RulesName, timingOfPlan } from "../plan.ts";
 import { sitesOfPlan } from "../sites/sites.ts";
 import {
   ETCD_RULES,
-  ETCD_TIMING,
   LITERAL_RULES,
   PAPER_RULES,
   type Rules,
@@ -68,11 +67,10 @@ export function settingsOf(
   { size, profile, rules, seed, limits = {}, literal, broken, learner, addresses, ...more }: ClusterPlan,
 ): SimSettings {
   const isTeaching = profile === "teaching";
-  const timing = isTeaching ? TEACHING_TIMING : ETCD_TIMING;
   return {
     seed,
     size,
-    timing: { ...timing, electionTicks: limits.electionTicks ?? timing.electionTicks },
+    timing: timingOfPlan({ profile, limits }),
     rules: RULES[rules],
     ...(literal !== undefined && rules === "paper" && { literal, rules: LITERAL_RULES }),
     link: {

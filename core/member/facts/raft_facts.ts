@@ -120,7 +120,7 @@ export class RaftFacts {
       return { kind: input.message.kind === "timeoutNow" ? "transfer" : "message", from: input.message.from };
     }
     if (input?.kind === "tick" && this.#raft.role !== "leader") {
-      return { kind: "timer", waitedMs: (this.#raft.status().electionElapsed + 1) * this.#timing.tickMs };
+      return { kind: "timer", waitedTicks: this.#raft.status().electionElapsed + 1 };
     }
     return { kind: input?.kind === "request" ? "operator" : "other" };
   }
@@ -138,7 +138,7 @@ export class RaftFacts {
     }
     if (kind !== "noQuorum") return undefined;
     const heard = [...this.#raft.status().progress].flatMap(([id, peer]) => peer.recentActive ? [id] : []);
-    return { kind, heard, withinMs: this.#timing.electionTicks * this.#timing.tickMs };
+    return { kind, heard, withinTicks: this.#timing.electionTicks };
   }
 
   #commit(index: LogIndex): EventFacts["committed"] {

@@ -167,7 +167,7 @@ const CLAIMS: readonly (readonly [RegExp, (words, scene) => unknown])[] = [
 
   // --- Elections
   [
-    /^(?<name>\w+) won term (?<term>\d+) with (?<count>\d) of (?<all>\d) votes\.$/,
+    /^(?<name>\w+) won term (?<term>\d+) with (?<count>\d) of (?<all>\d) votes(?:, after .* leader)?\.$/,
     ({ name, term, count, all }, { now, votes, caption }) => {
       const hasSpareVotes = votes !== null && votes.by("itself", "yes").length > Number(count);
       return leads(now, name) && now.named(name).view.term === Number(term) && Number(count) === now.quorum &&

@@ -46,7 +46,7 @@ const LINES: readonly Claim[] = [
   ],
   [
     "one leader",
-    /^(\w+) won term (\d+) with [^.]*\.$/,
+    /^(\w+) won term (\d+) with (?:[^.]|\.\d)*\.$/,
     ({ now, history }, _, term) =>
       !history.isSafe ||
       !now.members.some(({ state, view }) =>
@@ -68,7 +68,7 @@ const LINES: readonly Claim[] = [
   ],
   [
     "campaigned",
-    /^([\w+]+) campaigned in terms? (?:\d+ to )?(\d+)/,
+    /^([\w+]+) campaigned (?:for [\d.]+ m?s )?in terms? (?:\d+ to )?(\d+)/,
     (s, names, term) => names.split("+").some((name) => sees(s, name, (view) => view.term >= +term)),
   ],
   [
@@ -99,6 +99,12 @@ const LINES: readonly Claim[] = [
       s.faults.some((frame) =>
         contacts(s, frame, /Seen from (\w+)/.exec(s.line.why)![1]!)[0] * 2 <= s.line.parts.length
       ),
+  ],
+  [
+    "storm",
+    /^(?:Elections|Pre-votes|\d+ leaders) .*terms? (?:\d+ to )?(\d+)/,
+    (s, term) =>
+      s.history.frames.some(({ members }) => members.some(({ view }) => view && view.term >= +term - 1)),
   ],
   ["running", /is asking/, ({ line }) => line.isOpen],
   [
@@ -249,8 +255,13 @@ const LINES: readonly Claim[] = [
 ];
 
 const REASONS: readonly Claim[] = [
+  [
+    "failed campaigns",
+    /^\d+ campaigns failed|^A follower that hears no/,
+    ({ line }) => /fail|replaced/.test(line.text),
+  ],
   ["no reason", /does not reveal|not recorded/, () => false],
-  ["timer", /timer ran out after (\d+) ms/, (_, ms) => +ms >= 180],
+  ["timer", /timer ran out after (?:about )?(\d+) ms/, (_, ms) => +ms >= 100],
   [
     "told to take over",
     /The leader, (\w+), told/,

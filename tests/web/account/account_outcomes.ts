@@ -38,7 +38,13 @@ const ELECTION = {
   tally: tally("ownVote", "unanswered", "replyLost"),
 } as const;
 const WON = { ...ELECTION, tally: tally("ownVote", { kind: "granted", last: entry }, "cut") };
-const MINORITY = { members: [A], member: A, tally: ALONE, count: 3, firstTerm: 3 };
+const MINORITY = { members: [A], member: A, tally: ALONE, count: 3, firstTerm: 3, isLeaderless: false };
+const STORM = { count: 12, firstTerm: 3, lastTerm: 8, covers: { sinceMs: 120, lineIds: [] } };
+const FAILED = {
+  ...STORM,
+  isPreVote: false,
+  latest: { kind: "election", ...ELECTION, result: { kind: "lost" } },
+} as const;
 const CATCH_UP = { member: C, leader: A, last: 12, leaderFirst: null };
 const READ = { member: A, key: "x", found: { count: 1, value: "1" }, applied: 8 };
 
@@ -62,8 +68,21 @@ const PROGRESS: readonly Progress[] = [
 export const OUTCOMES: { readonly [One in Outcome as One["kind"]]: readonly Omit<One, "kind">[] } = {
   election: [
     { ...ELECTION, result: { kind: "running" } },
-    { ...WON, preVoters: [B], result: { kind: "won", former: { member: C, term: 2 } } },
-    { ...WON, cause: { kind: "transfer", from: B }, result: { kind: "won", former: null } },
+    {
+      ...WON,
+      preVoters: [B],
+      result: {
+        kind: "won",
+        former: { member: C, term: 2 },
+        leaderless: { kind: "noQuorum", member: C, ms: 1_262 },
+      },
+    },
+    { ...WON, cause: { kind: "transfer", from: B }, result: { kind: "won", former: null, leaderless: null } },
+    ...(["down", "paused", "stepDown"] as const).map((kind) => ({
+      ...WON,
+      cause: { kind: "timer", waitedMs: 210, isEstimate: true } as const,
+      result: { kind: "won", former: null, leaderless: { kind, member: C, ms: 412 } } as const,
+    })),
     {
       ...ELECTION,
       tally: tally("ownVote", { kind: "votedFor", other: B }, "down"),
@@ -87,7 +106,32 @@ export const OUTCOMES: { readonly [One in Outcome as One["kind"]]: readonly Omit
   minority: [{ ...MINORITY, isPreVote: true, lastTerm: 3 }, { ...MINORITY, isPreVote: false, lastTerm: 5 }],
   noCampaign: (["leads", "ownVoteUnsaved", "noVoter", "snapshot", "changeNotApplied"] as const)
     .map((why) => ({ member: A, why })),
-  leads: [{ member: A, term: 3, parts: [] }],
+  failedElections: [
+    { ...FAILED, cause: { kind: "late", roundTripMs: 824, timeoutMs: 330 }, failures: { late: 12 } },
+    { ...FAILED, cause: { kind: "lost", lostCount: 15, askedCount: 24 }, failures: { together: 1, lost: 9 } },
+    { ...FAILED, cause: { kind: "together", apartMs: 4, delayMs: 12 }, failures: { together: 11 } },
+    {
+      ...FAILED,
+      isPreVote: true,
+      lastTerm: 3,
+      cause: { kind: "behind", candidate: entry, voter: later },
+      failures: { behind: 12 },
+    },
+    { ...FAILED, cause: null, failures: { late: 5, together: 4 } },
+    { ...FAILED, cause: null, failures: {}, latest: null },
+  ],
+  replacedLeaders: [
+    { ...STORM, cause: { kind: "late", isReply: false, waitedMs: 216, tookMs: 230 } },
+    { ...STORM, cause: { kind: "late", isReply: true, waitedMs: 180, tookMs: null } },
+    { ...STORM, cause: { kind: "lost", isReply: false, waitedMs: 301, tookMs: null } },
+    { ...STORM, cause: null },
+  ],
+  leads: [{ member: A, term: 3, parts: [], leaderless: null }, {
+    member: A,
+    term: 3,
+    parts: [],
+    leaderless: { kind: "observed", ms: 1_262 },
+  }],
   stepDown: [
     { member: A, term: 2, why: { kind: "higherTerm", term: 3, from: B } },
     { member: A, term: 2, why: { kind: "noQuorum", withinMs: 180, tally: ALONE } },

@@ -10,6 +10,7 @@ import type { Moment } from "../model/moment.ts";
 import { News } from "../parts/account/news.ts";
 import { headlineOf } from "../parts/headline/headline.ts";
 import { stepHeadline } from "../parts/headline/step_headline.ts";
+import { stormHeadline } from "../parts/headline/storm_headline.ts";
 import { getChapters } from "../state/chapters.svelte.ts";
 import { getSession } from "../state/session.ts";
 import { phrasing } from "../text/account/phrasing.ts";
@@ -59,7 +60,8 @@ function speaker(): readonly string[] {
   hasJumped = false;
   if (step !== "") return isNewStep ? [step, ...told] : told;
 
-  const { lines } = headlineOf(display.frame, page.text);
+  const storm = stormHeadline(display.moment, chapters.account, phrases.words);
+  const { lines } = storm ?? headlineOf(display.frame, page.text);
   const headline = lines.map(plain).join(" ");
   // The account names each new leader, but not what the sides of a partition can do.
   const addsToAccount = lines.length > 1 || (display.isReal && display.leader === null);

@@ -20,13 +20,15 @@ interface Feed {
 
 const feeds = new WeakMap<RecordedRun, Feed>();
 
-export function accountOf(run: RecordedRun): Account {
+/** @param reachedMs the time that the run has reached, which can be long after its newest event. */
+export function accountOf(run: RecordedRun, reachedMs = -Infinity): Account {
   const feed = feedOf(run);
   const { archive, settledMs = Infinity } = run.cluster;
   for (const event of archive.slice(archive.lastIndexOf(feed.last!) + 1)) {
     if (event.atMs > settledMs) break;
     feed.builder.take(feed.last = event);
   }
+  if (feed.last === archive.at(-1)) feed.builder.passTo(reachedMs);
   return feed.builder.account;
 }
 
@@ -34,7 +36,7 @@ const accounts = new WeakMap<Moment, Account>();
 
 /** The account of a moment on screen. It stays the same while the run moves on. */
 export function accountAt(moment: Moment): Account {
-  if (!accounts.has(moment)) accounts.set(moment, accountOf(moment.lane));
+  if (!accounts.has(moment)) accounts.set(moment, accountOf(moment.lane, moment.span?.toMs));
   return accounts.get(moment)!;
 }
 

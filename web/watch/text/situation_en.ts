@@ -58,7 +58,7 @@ export function situation(now: Situation): Rich {
       ` ${list(now.names)} each voted for themselves in `,
       term(now.term),
       now.absent.length > 0 ? `. Nobody can win it without ${now.absent.join(" or ")}.` : ", so nobody wins.",
-      " Random timeouts break the tie.",
+      now.canBreakTie ? " Random timeouts break the tie." : "",
     ],
     outsiders: (
       { names },

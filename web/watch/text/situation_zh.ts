@@ -46,7 +46,8 @@ export function situation(now: Situation): Rich {
       term(now.term),
       `都投给了自己，${B}${
         now.absent.length > 0 ? `没有 ${now.absent.join(" 或 ")} 的票，${B}就` : ""
-      }无人当选。${B}随机的超时时间${B}会让某个成员抢先。`,
+      }无人当选。`,
+      now.canBreakTie ? `${B}随机的超时时间${B}会让某个成员抢先。` : "",
     ],
     outsiders: ({ names }) => [`${list(names)} ${B}仍属于旧集群。${B}新旧集群的日志${B}从此互不相干。`],
   }, now);

@@ -6,6 +6,7 @@ import type { ClientRequest, ClientResponse, WatchCreate } from "#core/member/io
 import type { RecordedStart } from "#core/member/journal/member_journal.ts";
 import type { JournalStep } from "#core/member/journal/member_recorder.ts";
 import type { TraceEvent } from "#core/member/trace.ts";
+import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { DiskFault, Flight } from "#core/cluster/frame/frame.ts";
 import type { ViewChange } from "./view_change.ts";
 import type { NetworkState } from "./link_state.ts";
@@ -69,7 +70,7 @@ export interface Reply {
   readonly last: boolean;
 }
 
-export interface TimedEvent {
+export interface TimedEvent extends Pick<ClusterEvent, "deliveries"> {
   readonly atMs: number;
   readonly event: TraceEvent;
 }

@@ -54,9 +54,9 @@ Deno.test("a partition is told from the cut to the discarded write, and healing 
 
   says(
     /^You cut off A, the leader\.$/m,
-    /[BC] won term \d with 2 of 3 votes\..* \| [BC]’s election timer ran out after \d+ ms.* A never got the request/,
+    /[BC] won term \d with 2 of 3 votes, after 2\d\d ms without a working leader\..* \| [BC]’s election timer ran out after \d+ ms.* A never got the request/,
     /A stepped down: it had lost its quorum\..* It counted 1/,
-    /A tried (twice|\d times) to start an election while it could not reach a quorum\. Its term stayed at 2/,
+    /A tried \d times in \d+ ms to start an election while it could not reach a quorum\. Its term stayed at 2/,
     /x=2 through A\.\n[^]*won term[^]*\n {2}Timed out, with a copy on 1 of 3 disks\. The client cannot tell/,
     /healed the network\.\n[^]*A discarded x=2.*no client had been told.*\n {2}Write of x=2: Lost: A discarded the last copy\./,
     /x=3 through B\.\n {2}Committed in \d+ ms, once 2 of 3 disks had it\..* A was unreachable/,
@@ -272,10 +272,10 @@ Deno.test("in the paper's Figure 8, the entry that a majority holds is lost, and
   assert.deepEqual(lines.filter((text) => /won|x=old|ommitted/.test(text)), [
     "S1 won term 2 with 3 of 5 votes.",
     "Write of x=old: Connection lost, with a copy on 2 of 5 disks. The client cannot tell whether it took effect.",
-    "S5 won term 3 with 3 of 5 votes.",
-    "S1 won term 4 with 3 of 5 votes.",
+    "S5 won term 3 with 3 of 5 votes, after 72 ms without a working leader.",
+    "S1 won term 4 with 3 of 5 votes, after 265 ms without a working leader.",
     "Write of x=old: On a majority, 3 of 5 disks, but not committed by that.",
-    "S5 won term 5 with 3 of 5 votes.",
+    "S5 won term 5 with 3 of 5 votes, after 291 ms without a working leader.",
     ...["S3", "S2", "S1"].map((name) => `${name} discarded x=old.`),
     "Write of x=old: Lost: S1 discarded the last copy.",
   ]);
@@ -290,7 +290,7 @@ Deno.test("a cut-off follower's campaigns share one line, which names their term
   act({ kind: "heal" }, 600);
 
   says(
-    /^(?![^]*B campaigned in[^]*B campaigned in[^]*You healed)[^]*B campaigned in terms 3 to \d while.*raises its term[^]*A saw term \d and stepped down/,
+    /^(?![^]*B campaigned[^]*B campaigned[^]*You healed)[^]*B campaigned for 1.11 s in terms 3 to \d while.*raises its term[^]*A saw term \d and stepped down/,
   );
 });
 
@@ -299,7 +299,9 @@ Deno.test("a new leader's line names the old one while that still leads", () => 
 
   act({ kind: "partition", groups: [[a], [b, c]] }, 1_000);
 
-  says(/won term \d with 2 of 3 votes\. A was still the leader of term 2\..*two leaders/);
+  says(
+    /won term \d with 2 of 3 votes, after 240 ms without a working leader\. A was still the leader of term 2\..*two leaders/,
+  );
 });
 
 Deno.test("a transfer names the new leader, after its request and its election", () => {

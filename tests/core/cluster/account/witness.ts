@@ -111,7 +111,7 @@ export class Witness {
     assert.deepEqual(tally.parts.map((part) => part.member), sim.ids.toSorted());
     if (result.kind === "won") assert(own!.leads && own!.term === term);
     if (result.kind !== "running") assert.equal(tally.count > sim.ids.length / 2, result.kind === "won");
-    if (cause.kind === "timer") assert(cause.waitedMs >= 180);
+    if (cause.kind === "timer") assert(cause.waitedMs > 150);
     this.#was(`${member} last ${last.index}/${last.term}`, fromMs);
     for (const part of tally.parts) {
       const was = (state: string) => this.#was(`${part.member} ${state}`, fromMs);

@@ -10,7 +10,7 @@ import { plain } from "#web/text/rich.ts";
 import { closedByEscape } from "#web/kit/escape.ts";
 import FateMark from "./FateMark.svelte";
 import { phrasing } from "#web/watch/text/account/phrasing.ts";
-import { foldRequests, mainLines, seriesOf } from "./rows.ts";
+import { coveredLineIds, foldRequests, mainLines, seriesOf } from "./rows.ts";
 import type { RunChapter } from "#web/watch/state/chapters.svelte.ts";
 import Why from "./Why.svelte";
 import type { Names } from "#web/watch/text/account/words.ts";
@@ -52,6 +52,7 @@ let height = $state(0);
 let followedTop = 0;
 
 const rows = $derived(isUnfolded ? chapters : foldRequests(chapters, chapters[current]?.id));
+const coveredIds = $derived(coveredLineIds(sections, shownMs));
 const isOpened = $derived(sections.some(({ lines }) => lines.some(({ id }) => id === openedId)));
 const last = $derived(sections.at(-1));
 /** A link to a moment has a cluster that has held elections, and no events that lead to it. */
@@ -79,6 +80,9 @@ function shownLines(chapter: RunChapter): readonly Line[] | null {
   const isFolded = !isRecent && chapters.length > UNFOLDED_COUNT_MAX && !unfoldedIds.includes(id);
   return isFolded ? mainLines(chapter) : null;
 }
+
+/** A line that is being read stays, even when a storm's line takes its place. */
+const standing = (lines: readonly Line[]) => lines.filter(({ id }) => id === openedId || !coveredIds.has(id));
 
 /** "Why?" is about one request, so it unfolds its series. The playhead divides a series, too. */
 function foldedLines(lines: readonly Line[]): readonly (readonly Line[])[] {
@@ -189,7 +193,9 @@ function noteScroll({
         </button>
       {:else}
         {@const shown = shownLines(row)}
-        {@const hiddenCount = shown ? row.sections.flatMap(({ lines }) => lines).length - shown.length : 0}
+        {@const hiddenCount = shown
+          ? standing(row.sections.flatMap(({ lines }) => lines)).length - standing(shown).length
+          : 0}
         <div
           class="chapter"
           class:current={row.at === current}
@@ -234,7 +240,7 @@ function noteScroll({
                   <span>{title(section)} <FateMark {section} {shownMs} {words} /></span>
                 </li>
               {/if}
-              {#each foldedLines(section.lines) as series (series[0]!.id)}
+              {#each foldedLines(standing(section.lines)) as series (series[0]!.id)}
                 {@render item(series, shown?.includes(series[0]!) === false)}
               {/each}
             {/each}

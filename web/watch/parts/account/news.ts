@@ -1,9 +1,11 @@
-// What a listener has not yet heard of an account: each action and each finished outcome, once and in order.
+// What a listener has not yet heard of an account: each action and each finished outcome, once and in order. A storm
+// may never finish, so it is also heard when it begins.
 
 import type { Line, Section } from "#core/cluster/account/lines.ts";
+import { STORM_COUNT_MIN } from "#core/cluster/account/storms.ts";
 import { plain } from "#web/text/rich.ts";
 import type { Phrasing } from "#web/watch/text/account/phrasing.ts";
-import { seriesOf } from "./rows.ts";
+import { coveredLineIds, seriesOf } from "./rows.ts";
 
 type Item = Section | Line;
 
@@ -15,18 +17,25 @@ const REQUEST_COUNT_MAX = 6;
 const REQUEST_WINDOW_MS = 5_000;
 
 export class News {
-  #heardIds = new Set<number>();
+  #heardKeys = new Set<string>();
+  #heardCount = 0;
   /** What was said about the cluster since the last action. A lasting fault repeats its outcomes. */
   readonly #said = new Set<string>();
   #requestTimesMs: number[] = [];
 
   /** Returns what is new up to the playhead, and counts it as heard. */
   take(sections: readonly Section[], shownMs: number): readonly Item[] {
-    const items = sections.flatMap((section) => [section, ...section.lines.filter(isFinished)])
+    const items = sections.flatMap((section) => [section, ...section.lines.filter(isSpoken)])
       .filter(({ atMs }) => atMs <= shownMs);
-    const unheard = items.filter(({ id }) => !this.#heardIds.has(id));
-    if (items.length < this.#heardIds.size) this.#said.clear();
-    this.#heardIds = new Set(items.map(({ id }) => id));
+    const coveredIds = coveredLineIds(sections, shownMs);
+    const unheard = items.filter((item) => !this.#heardKeys.has(keyOf(item)) && !coveredIds.has(item.id));
+    if (items.length < this.#heardCount) this.#said.clear();
+    this.#heardCount = items.length;
+    const begunKeys = items.filter(isOpenStorm).flatMap((line) => {
+      const withCause = `${line.id} cause`;
+      return [`${line.id} begun`, ...this.#heardKeys.has(withCause) ? [withCause] : []];
+    });
+    this.#heardKeys = new Set([...items.map(keyOf), ...begunKeys]);
     return unheard;
   }
 
@@ -64,20 +73,35 @@ export class News {
 }
 
 /** A refused connection stays open until the next event, which a cluster that is down never has. */
-function isFinished({ isOpen, outcome }: Line): boolean {
-  return !isOpen || outcome.kind === "failed";
+function isSpoken(line: Line): boolean {
+  return !line.isOpen || line.outcome.kind === "failed" || isOpenStorm(line);
+}
+
+function isOpenStorm(item: Item): item is Line {
+  if ("heading" in item || !item.isOpen) return false;
+  const { outcome } = item;
+  if (outcome.kind === "minority") return outcome.isLeaderless && outcome.count >= STORM_COUNT_MIN;
+  return "covers" in outcome;
+}
+
+/** A storm that began before its cause was known is heard once more, with that cause. */
+function keyOf(item: Item): string {
+  if (!isOpenStorm(item)) return String(item.id);
+  return `${item.id} ${"cause" in item.outcome && item.outcome.cause ? "cause" : "begun"}`;
 }
 
 function isRequest(item: Item): boolean {
   return "heading" in item ? item.heading.kind === "request" : item.request !== undefined;
 }
 
-/** A summary keeps faults, new leaders and lost writes. */
+/** A summary keeps faults, storms, new leaders and lost writes. */
 function isVital(item: Item): boolean {
   if ("heading" in item) return !isRequest(item);
   const { outcome } = item;
   if (outcome.kind === "election") return outcome.result.kind === "won";
-  return ["leads", "noQuorum", "lost", "destroyed"].includes(outcome.kind);
+  return ["leads", "noQuorum", "failedElections", "replacedLeaders", "lost", "destroyed"].includes(
+    outcome.kind,
+  );
 }
 
 /** Equal outcomes in a row share a sentence, as they do in the list. */

@@ -27,6 +27,7 @@ function isPartOf({ outcome }: Line, { member, event }: ClusterEvent): boolean {
       ? [member, event.peer].includes(outcome.member)
       : event.kind === "appended" && member === outcome.member;
   }
+  if (outcome.kind === "failedElections" || outcome.kind === "replacedLeaders") return event.kind === "role";
   if (outcome.kind !== "election") {
     return ["operator", "appended", "committed", "overwritten"].includes(event.kind);
   }

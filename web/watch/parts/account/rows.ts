@@ -2,7 +2,7 @@
 // outcomes, and the lesser lines of earlier chapters.
 
 import type { Chapter } from "#core/cluster/account/chapters.ts";
-import type { Line } from "#core/cluster/account/lines.ts";
+import type { Line, Section } from "#core/cluster/account/lines.ts";
 
 export type Row<C> = C | { readonly id: string; readonly foldedCount: number };
 
@@ -55,11 +55,19 @@ function gistOf(line: Line): Line {
   return { ...line, fromMs: line.atMs, isApart: true, request: { ...request, summary } };
 }
 
-/** The lines that stand for an earlier chapter: its last won election, and those that are still open. */
+/** The lines for which a storm's line stands. Before that line appeared, they stood for themselves. */
+export function coveredLineIds(sections: readonly Section[], shownMs: number): ReadonlySet<number> {
+  const covers = sections.flatMap(({ lines }) => lines).flatMap(({ outcome }) =>
+    "covers" in outcome && outcome.covers.sinceMs <= shownMs ? outcome.covers.lineIds : []
+  );
+  return new Set(covers);
+}
+
+/** The lines that stand for an earlier chapter: its storms, its last won election, and those that are still open. */
 export function mainLines({ sections }: Chapter): readonly Line[] {
   const lines = sections.flatMap((one) => one.lines);
   const won = lines.findLast(({ outcome }) =>
     outcome.kind === "leads" || (outcome.kind === "election" && outcome.result.kind === "won")
   );
-  return lines.filter((line) => line === won || line.isOpen);
+  return lines.filter((line) => line === won || line.isOpen || "covers" in line.outcome);
 }

@@ -11,6 +11,8 @@ import { longWaitOf } from "#web/watch/state/player/auto_pace.ts";
 import { headlineOf } from "./headline.ts";
 import { siteViewFor } from "#web/watch/drawings/sites/site_view.svelte.ts";
 import { stepHeadline } from "./step_headline.ts";
+import { stormHeadline } from "./storm_headline.ts";
+import { accountWords } from "#web/watch/text/account/phrasing.ts";
 import { announced } from "#web/kit/announced.ts";
 
 /** `isWide`: the sentences of both sides share a line. */
@@ -19,10 +21,11 @@ let { isWide = false }: { readonly isWide?: boolean } = $props();
 const page = getPage();
 const { display, operator, player, stageLock } = getSession();
 const { hidesQuorum = false } = $derived(stageLock.overlay);
-const { lines, detail } = $derived.by(
-  withStableIdentity(() => headlineOf(display.frame, page.text, hidesQuorum)),
-);
 const chapters = getChapters();
+const storm = $derived(stormHeadline(display.moment, chapters.account, accountWords(page)));
+const { lines, detail } = $derived.by(
+  withStableIdentity(() => storm ?? headlineOf(display.frame, page.text, hidesQuorum)),
+);
 const step = $derived(stepHeadline(display.step, chapters, page));
 const hanging = $derived(
   player.isPast ? undefined : display.members.find(({ id }) => display.frame.hanging?.includes(id)),

@@ -3,7 +3,7 @@
 // which does not.
 import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import { linkState } from "#core/cluster/network/links.ts";
-import { memberNameOf, timingOf } from "#core/cluster/frame/reading.ts";
+import { memberNameOf, tickMsOf } from "#core/cluster/frame/reading.ts";
 import { getSession } from "#web/watch/state/session.ts";
 import QuorumCheck from "./QuorumCheck.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
@@ -14,7 +14,7 @@ const { display, operator } = getSession();
 const text = $derived(page.text.inspector);
 const view = $derived(member.view);
 const gone = $derived(member.state === "stopped" || member.state === "refused");
-const tickMs = $derived(timingOf(display.frame).tickMs);
+const tickMs = $derived(tickMsOf(display.frame, member));
 /** In member order, like everything else on the page. */
 const peers = $derived(
   display.members.flatMap((peer) =>
@@ -85,7 +85,9 @@ const others = $derived(
                   class="r">
                   {peer.match}
                 </td><td class="r">{peer.next}</td><td class="r">
-                  {peer.heardTicksAgo === null ? text.never : text.ms(peer.heardTicksAgo * tickMs)}
+                  {peer.heardTicksAgo === null
+                    ? text.never
+                    : text.ms(Math.round(peer.heardTicksAgo * tickMs))}
                 </td>
               </tr>
             {/each}

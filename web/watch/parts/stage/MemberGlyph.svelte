@@ -5,7 +5,7 @@ import { pointAt } from "#web/kit/geometry/angles.ts";
 import type { RingReading } from "#web/kit/geometry/rings.ts";
 import type { RingLayout, StageForm } from "#web/kit/geometry/ring_layout.ts";
 import type { HostedMember } from "#core/cluster/frame/frame.ts";
-import { drawnRole, raftRole, timingOf, voteMarks } from "#core/cluster/frame/reading.ts";
+import { drawnRole, raftRole, tickMsOf, voteMarks } from "#core/cluster/frame/reading.ts";
 import { getSession } from "#web/watch/state/session.ts";
 import MemberDisc from "#web/watch/drawings/ring/MemberDisc.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
@@ -37,7 +37,11 @@ const role = $derived(drawnRole(member));
 const outline = $derived(role === "paused" ? raftRole(member) : role);
 const stopped = $derived(role === "stopped");
 const unheard = $derived(view === null && !member.wiped);
-const tickMs = $derived(timingOf(display.frame).tickMs);
+const tickMs = $derived(tickMsOf(display.frame, member));
+/** A view counts whole ticks, so the rings move on from the last one. */
+const tickedAtMs = $derived(
+  member.nextTickAtMs === undefined ? member.viewAtMs : member.nextTickAtMs - tickMs,
+);
 const selected = $derived(
   selection.group.length > 0 ? selection.group.includes(member.name) : selection.name === member.name,
 );
@@ -57,7 +61,7 @@ const reading = $derived.by((): RingReading | null => {
     isFrozen: member.state === "paused",
     ticksSince: report
       ? null
-      : (nowMs) => (member.state === "running" ? Math.max(nowMs - member.viewAtMs, 0) / tickMs : 0),
+      : (nowMs) => (member.state === "running" ? Math.max(nowMs - tickedAtMs, 0) / tickMs : 0),
   };
 });
 /** Whether this member is involved in an invariant violation. */

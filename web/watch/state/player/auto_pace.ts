@@ -6,7 +6,7 @@ import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
 import { isCut, linkState } from "#core/cluster/network/links.ts";
 import { answersTo, quorumIn } from "#core/cluster/frame/quorum.ts";
-import { isUp, leaderOf, timingOf, workingLeader } from "#core/cluster/frame/reading.ts";
+import { isUp, leaderOf, tickMsOf, timingOf, workingLeader } from "#core/cluster/frame/reading.ts";
 import { lastBootstrapIndex } from "#core/member/view/setup.ts";
 import { OPENING_SCALE, SETTLED_SCALE } from "#workers/browser/live/auto_speed.ts";
 
@@ -84,17 +84,21 @@ export function longWaitOf(
  * Virtual time until a member that can win an election starts one; null while such an election is running.
  */
 function electionIn(frame: ClusterFrame): number | null {
-  const { tickMs } = timingOf(frame);
-  let leftTicks = Infinity;
+  let leftMs = Infinity;
   for (const member of frame.members) {
     const { view } = member;
     if (view === null || !isUp(member) || view.role === "learner" || !answersTo(frame, member).enough) {
       continue;
     }
     if (awaitsVotes(frame, member)) return null;
-    leftTicks = Math.min(leftTicks, view.timer.deadlineTicks - view.timer.elapsedTicks);
+    leftMs = Math.min(leftMs, timerLeftMs(frame, member));
   }
-  return leftTicks === Infinity ? null : Math.max(leftTicks, 1) * tickMs;
+  return leftMs === Infinity ? null : leftMs;
+}
+
+function timerLeftMs(frame: ClusterFrame, member: HostedMember): number {
+  const { deadlineTicks, elapsedTicks } = member.view!.timer;
+  return Math.max(deadlineTicks - elapsedTicks, 1) * tickMsOf(frame, member);
 }
 
 /** Whether the leader can reach a follower that lacks committed entries. */
@@ -108,13 +112,13 @@ function isRepairing({ members, cuts }: ClusterFrame, { id, view }: HostedMember
 function campaignIn(frame: ClusterFrame, leader: HostedMember): Wait | null {
   // A write is still on its way to the others.
   if (leader.view!.commit < leader.view!.lastIndex) return null;
-  const leftTicks = frame.members
+  const leftMs = frame.members
     .filter((one) =>
       isUp(one) && isCut(frame.cuts, leader.id, one.id) && !["leader", "learner"].includes(one.view!.role)
     )
-    .map(({ view }) => view!.timer.deadlineTicks - view!.timer.elapsedTicks);
-  if (leftTicks.length === 0) return null;
-  return { for: "campaign", leftMs: Math.max(Math.min(...leftTicks), 1) * timingOf(frame).tickMs };
+    .map((one) => timerLeftMs(frame, one));
+  if (leftMs.length === 0) return null;
+  return { for: "campaign", leftMs: Math.min(...leftMs) };
 }
 
 /** False for a candidate that has all the answers that it will get, and can only wait for its timer. */

@@ -15,8 +15,12 @@ export interface Phrasing {
   chapterTitle(chapter: { readonly sections: readonly Section[]; readonly actTitle: string | null }): string;
 }
 
+export function accountWords({ language }: Pick<Page, "language">): AccountWords {
+  return language === "zh" ? accountZh : accountEn;
+}
+
 export function phrasing({ language, text }: Page, one: Names["one"]): Phrasing {
-  const words = language === "zh" ? accountZh : accountEn;
+  const words = accountWords({ language });
   const names = {
     one,
     all: (members: readonly MemberId[]) => text.list(members.map(one).sort()),

@@ -5,6 +5,7 @@ import type {
   CatchUp,
   Commit,
   Election,
+  Leaderless,
   Loss,
   Obstacle,
   Outcome,
@@ -16,6 +17,7 @@ import type {
 import type { LogPosition } from "#core/member/raft/log_position.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
 import { reasonText } from "#core/member/trace_text.ts";
+import { stormWhy } from "./storm_en.ts";
 import { deciderOf, type Names, refusalOf } from "./words.ts";
 
 const UNKNOWN = "This cluster or recording does not reveal the reason.";
@@ -46,6 +48,13 @@ const NO_CAMPAIGN = {
   changeNotApplied: "A committed change that it has not applied could call for a different majority.",
 };
 
+const ENDINGS = {
+  down: "went down",
+  paused: "was paused",
+  noQuorum: "lost its quorum",
+  stepDown: "stepped down",
+};
+
 const position = ({ index, term }: LogPosition) => `entry ${index}, term ${term}`;
 const quorum = ({ needed, parts }: Tally) =>
   needed === null ? "a majority of both configurations" : `${needed} of ${parts.length}`;
@@ -53,6 +62,8 @@ const quorum = ({ needed, parts }: Tally) =>
 export function why(outcome: Outcome, n: Names): string {
   return byKind({
     election: (one) => election(one, n),
+    failedElections: (one) => stormWhy(one, n),
+    replacedLeaders: (one) => stormWhy(one, n),
     minority: ({ member, isPreVote, tally }) =>
       "A member that gets no heartbeats campaigns each time its election timer runs out. " +
       (isPreVote
@@ -185,7 +196,9 @@ function election(
   n: Names,
 ): string {
   const start = cause.kind === "timer"
-    ? `${n.one(member)}’s election timer ran out after ${cause.waitedMs} ms without a heartbeat.`
+    ? `${n.one(member)}’s election timer ran out after ${
+      cause.isEstimate ? "about " : ""
+    }${cause.waitedMs} ms without a heartbeat.`
     : cause.kind === "transfer"
     ? `The leader, ${n.one(cause.from)}, told ${n.one(member)} to take over.`
     : cause.kind === "operator"
@@ -202,6 +215,7 @@ function election(
     `${
       n.all(result.rivals)
     } campaigned too, and each member has one vote per term. No candidate could get a majority any more.`,
+    result.kind === "won" && since(result.leaderless, n),
     result.kind === "won" && result.former &&
     `${
       n.one(result.former.member)
@@ -211,6 +225,11 @@ function election(
       result.isLeader ? ", the leader" : `, whose message carried term ${result.term}`
     }.`,
   ].filter(Boolean).join(" ");
+}
+
+function since(leaderless: Leaderless | null, n: Names): string {
+  if (leaderless === null || leaderless.kind === "observed") return "";
+  return `The time without a leader began when ${n.one(leaderless.member)} ${ENDINGS[leaderless.kind]}.`;
 }
 
 function search({ member, rejected }: Pick<CatchUp, "member" | "rejected">, n: Names): string {
@@ -282,7 +301,8 @@ function progress(progress: Progress, n: Names): string {
   }, progress);
 }
 
-export function part(part: Parts[number], outcome: Outcome, n: Names): string {
+export function part(part: Parts[number], of: Outcome, n: Names): string {
+  const outcome = of.kind === "failedElections" ? of.latest ?? of : of;
   const [voted, inTerm] = outcome.kind !== "election"
     ? ["voted", ""]
     : [outcome.isPreVote ? "would vote" : "voted", ` in term ${outcome.term}`];

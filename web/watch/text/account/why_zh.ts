@@ -5,6 +5,7 @@ import type {
   CatchUp,
   Commit,
   Election,
+  Leaderless,
   Loss,
   Obstacle,
   Outcome,
@@ -17,6 +18,7 @@ import { sentenceOf } from "#core/cluster/sentences/sentences.ts";
 import { CHINESE } from "#core/cluster/sentences/sentences_zh.ts";
 import type { LogPosition } from "#core/member/raft/log_position.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
+import { stormWhy } from "./storm_zh.ts";
 import { deciderOf, type Names, refusalOf } from "./words.ts";
 
 const UNKNOWN = "这个集群或这份记录没有给出原因。";
@@ -46,6 +48,8 @@ const NO_CAMPAIGN = {
   changeNotApplied: "已提交但尚未应用的变更，可能会改变所需的多数派。",
 };
 
+const ENDINGS = { down: "停止运行", paused: "被暂停", noQuorum: "失去多数派", stepDown: "退位" };
+
 const position = ({ index, term }: LogPosition) => `任期 ${term} 的第 ${index} 条`;
 const quorum = ({ needed, parts }: Tally) =>
   needed === null ? "新旧配置各自的多数派" : `多数派（${parts.length} 个中的 ${needed} 个）`;
@@ -53,6 +57,8 @@ const quorum = ({ needed, parts }: Tally) =>
 export function why(outcome: Outcome, n: Names): string {
   return byKind({
     election: (one) => election(one, n),
+    failedElections: (one) => stormWhy(one, n),
+    replacedLeaders: (one) => stormWhy(one, n),
     minority: ({ member, isPreVote, tally }) =>
       "收不到心跳的成员，每次选举计时器到期都会竞选。" +
       (isPreVote
@@ -169,7 +175,9 @@ function election(
   n: Names,
 ): string {
   const start = cause.kind === "timer"
-    ? `${n.one(member)} 连续 ${cause.waitedMs} 毫秒没有收到心跳，选举计时器到期。`
+    ? `${n.one(member)} 连续${
+      cause.isEstimate ? "约" : ""
+    } ${cause.waitedMs} 毫秒没有收到心跳，选举计时器到期。`
     : cause.kind === "transfer"
     ? `领导者 ${n.one(cause.from)} 让 ${n.one(member)} 接任。`
     : cause.kind === "operator"
@@ -184,6 +192,7 @@ function election(
     "任期 1 没有领导者：和 etcd 一样，每个成员启动时先以任期 1 把成员列表写入自己的日志，所以第一次选举是任期 2。",
     result.kind === "split" &&
     `${n.all(result.rivals)} 也在竞选，而每个成员在一个任期内只有一票。已经没有候选者能得到多数票。`,
+    result.kind === "won" && since(result.leaderless, n),
     result.kind === "won" && result.former &&
     `${
       n.one(result.former.member)
@@ -191,6 +200,11 @@ function election(
     result.kind === "yielded" &&
     `随后它收到了${result.isLeader ? "领导者" : ""} ${n.one(result.to)} 的消息。`,
   ].filter(Boolean).join("");
+}
+
+function since(leaderless: Leaderless | null, n: Names): string {
+  if (leaderless === null || leaderless.kind === "observed") return "";
+  return `没有领导者的时间从 ${n.one(leaderless.member)} ${ENDINGS[leaderless.kind]}时算起。`;
 }
 
 function search({ member, rejected }: Pick<CatchUp, "member" | "rejected">, n: Names): string {
@@ -250,7 +264,8 @@ function progress(progress: Progress, n: Names): string {
   }, progress);
 }
 
-export function part(part: Parts[number], outcome: Outcome, n: Names): string {
+export function part(part: Parts[number], of: Outcome, n: Names): string {
+  const outcome = of.kind === "failedElections" ? of.latest ?? of : of;
   const voted = outcome.kind === "election" && outcome.isPreVote ? "愿意投给" : "投给了";
   const decider = deciderOf(outcome), it = decider ? `第 ${decider.index} 条` : "";
   return byKind<Part, [], string>({

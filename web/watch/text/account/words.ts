@@ -4,6 +4,7 @@ import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { Reason } from "#core/base/reason.ts";
 import type { Fate, Heading, Line, LoadCounts, Outcome, Parts } from "#core/cluster/account/lines.ts";
+import type { StormCause } from "#core/cluster/account/storms.ts";
 import type { LogPosition } from "#core/member/raft/log_position.ts";
 import type { Rich } from "#web/text/rich.ts";
 
@@ -23,6 +24,7 @@ export interface AccountWords {
   line(line: Line, names: Names): Rich;
   /** One line for several requests of one kind with equal outcomes. */
   series(lines: readonly Line[], names: Names): Rich;
+  stormHeadline(storm: StormCause): readonly [sentence: string, detail: string];
   /** A word or two beside a request's heading. */
   fate(fate: Fate): string;
   counts(counts: LoadCounts): string;
@@ -77,6 +79,7 @@ export function deciderOf(outcome: Outcome): LogPosition | null {
 
 function detailOf(outcome: Outcome) {
   if (outcome.kind === "stepDown") return outcome.why;
+  if (outcome.kind === "failedElections") return outcome.latest ?? outcome;
   if (outcome.kind === "committed") return outcome.commit ?? outcome;
   if (outcome.kind === "read") return outcome.basis;
   return "progress" in outcome ? outcome.progress : outcome;
@@ -126,12 +129,32 @@ export function isLost({ how, progress }: Extract<Outcome, { kind: "failed" }>):
     (how === "timeout" && progress.kind === "noLeader");
 }
 
-/** What tells the first and the last request of a series apart, such as "x=3" and "x=7". */
-export function endsOf(series: readonly Line[]): readonly string[] {
-  return [series[0]!, series.at(-1)!].map(({ request }) => {
+const NAMED_WRITE_COUNT_MAX = 4;
+
+/**
+ * The writes of a series, such as "x=3", or of a long one the first and the last. They are no range: a write
+ * between two of them may have had another outcome.
+ */
+export function namedWrites(series: readonly Line[]): readonly string[] {
+  const named = series.length > NAMED_WRITE_COUNT_MAX ? [series[0]!, series.at(-1)!] : series;
+  return named.map(({ request }) => {
     const { summary } = request!;
     return summary.kind === "put" ? `${summary.key}=${summary.value}` : "";
   });
+}
+
+/**
+ * A time with about three digits, such as 412 ms, 1.26 s or 30.5 s.
+ * @param isRough it was measured by polls, and gets two digits.
+ */
+export function amountOf(
+  ms: number,
+  isRough = false,
+): { readonly number: string; readonly isSeconds: boolean } {
+  if (isRough) return { number: Math.max(ms / 1_000, 0.1).toFixed(ms < 10_000 ? 1 : 0), isSeconds: true };
+  if (ms < 1_000) return { number: String(ms), isSeconds: false };
+  const digitCount = ms < 10_000 ? 2 : ms < 100_000 ? 1 : 0;
+  return { number: (ms / 1_000).toFixed(digitCount), isSeconds: true };
 }
 
 export function durationMs({ fromMs, atMs }: Line): number {

@@ -1,7 +1,7 @@
 // The rules behind the outcomes: where each is published, the functions that implement it, and the gallery's
 // run without it.
 
-import type { Outcome, Progress } from "#core/cluster/account/lines.ts";
+import type { ElectionFailure, Outcome, Progress } from "#core/cluster/account/lines.ts";
 import type { BrokenRuleKey } from "#core/cluster/broken_rules.ts";
 import { refusalOf } from "#web/watch/text/account/words.ts";
 
@@ -98,6 +98,13 @@ const OF_REFUSAL: Readonly<Record<ReturnType<typeof refusalOf>, readonly RuleNam
   other: [],
 };
 
+const OF_FAILURE: Readonly<Record<ElectionFailure["kind"], readonly RuleName[]>> = {
+  late: ["majority", "higherTerm"],
+  lost: ["majority"],
+  together: ["oneVote", "randomTimeout"],
+  behind: ["upToDate"],
+};
+
 /** The rules that decided an outcome, the most important first. */
 export function rulesOf(outcome: Outcome): readonly RuleName[] {
   switch (outcome.kind) {
@@ -108,6 +115,8 @@ export function rulesOf(outcome: Outcome): readonly RuleName[] {
       if (outcome.result.kind !== "won" && has("hasLeader")) return ["liveLeader"];
       return outcome.isPreVote ? ["preVote", "majority"] : ["oneVote", "upToDate", "majority"];
     }
+    case "failedElections":
+      return outcome.cause === null ? ["majority", "randomTimeout"] : OF_FAILURE[outcome.cause.kind];
     case "minority":
       return outcome.isPreVote ? ["majority", "preVote"] : ["majority", "higherTerm"];
     case "stepDown":
@@ -127,6 +136,7 @@ export function rulesOf(outcome: Outcome): readonly RuleName[] {
       return ({
         leads: ["oneVote", "upToDate", "majority"],
         stillLeads: ["heartbeats"],
+        replacedLeaders: ["heartbeats", "higherTerm", "checkQuorum"],
         heldOff: ["heartbeats", "checkQuorum"],
         noQuorum: ["majority"],
         recovered: ["persist"],

@@ -1,0 +1,64 @@
+// When each member's election timer last started, and so how long it really ran. Counting ticks would be wrong by
+// up to one tick, and by more under a fast clock, a clock that jumps, or a slow disk.
+
+import type { MemberId } from "../../base/ids.ts";
+import type { RoleCause } from "../../member/event_facts.ts";
+import type { TraceEvent } from "../../member/trace.ts";
+import type { DeliveryNote } from "../network/deliveries.ts";
+import type { KnownCluster } from "./known_cluster.ts";
+import type { Ledger } from "./ledger.ts";
+import type { CampaignCause } from "./lines.ts";
+
+export class ElectionTimers {
+  readonly #clock: Pick<Ledger, "nowMs">;
+  readonly #cluster: KnownCluster;
+  readonly #startsMs = new Map<MemberId, number>();
+  readonly #deadlinesTicks = new Map<MemberId, number>();
+
+  constructor(clock: Pick<Ledger, "nowMs">, cluster: KnownCluster) {
+    this.#clock = clock;
+    this.#cluster = cluster;
+  }
+
+  note(note: DeliveryNote): void {
+    if (note.kind === "gap") return this.#startsMs.clear();
+    if (note.kind !== "arrived" || note.what !== "heartbeat") return;
+    const isCurrent = note.term >= (this.#cluster.members.get(note.to)?.term ?? 0);
+    if (isCurrent) this.#startsMs.set(note.to, note.atMs);
+  }
+
+  take(member: MemberId, event: TraceEvent): void {
+    if (event.kind === "electionTimer") this.#deadlinesTicks.set(member, event.deadlineTicks);
+    if (restartsTimer(event)) this.#startsMs.set(member, this.#clock.nowMs);
+  }
+
+  /** Call this before `take` gets the campaign's event. */
+  causeOf(member: MemberId, cause: RoleCause): CampaignCause {
+    if (cause.kind !== "timer") return cause;
+    const startMs = this.#startsMs.get(member);
+    return startMs === undefined
+      ? { kind: "timer", waitedMs: this.#cluster.durationMs(member, cause.waitedTicks), isEstimate: true }
+      : { kind: "timer", waitedMs: Math.round(this.#clock.nowMs - startMs) };
+  }
+
+  /** The longest that the member's present timeout can take; null if its draw is not in the recording. */
+  timeoutMs(member: MemberId): number | null {
+    const ticks = this.#deadlinesTicks.get(member);
+    return ticks === undefined ? null : this.#cluster.durationMs(member, ticks);
+  }
+}
+
+function restartsTimer(event: TraceEvent): boolean {
+  switch (event.kind) {
+    case "recovered":
+      return true;
+    case "role":
+      return event.role !== "preCandidate" || event.facts?.cause.kind === "timer";
+    case "voteCast":
+      return event.granted && !event.pre;
+    case "refused":
+      return event.facts?.kind === "campaign" && event.facts.cause.kind === "timer";
+    default:
+      return false;
+  }
+}

@@ -1,0 +1,167 @@
+// Over slow, lossy and cut networks and under fast clocks, every time, cause and vote dot is confirmed by the wire.
+
+import assert from "node:assert/strict";
+import type { MemberId } from "#core/base/ids.ts";
+import { Prng } from "#core/base/prng.ts";
+import type { Line } from "#core/cluster/account/lines.ts";
+import { stormAt } from "#core/cluster/account/storms.ts";
+import type { ClusterAction } from "#core/cluster/actions/actions.ts";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
+import type { SimRun } from "#core/cluster/timeline/run.ts";
+import { SimPicture } from "#workers/browser/simulated/sim_picture.ts";
+import { AccountedRun, put } from "./random_run.ts";
+import { TimingOracle } from "./timing_oracle.ts";
+import { Wire } from "./wire.ts";
+
+const SEED_COUNT = Number(Deno.env.get("FLOTILLA_ACCOUNT_SEEDS") ?? 60);
+const CLOCK = { virtualOriginMs: 0, realOriginMs: 0, scale: 1, paused: true, pausedBecause: null };
+const CLAIMS = [
+  ...["late", "lost", "together", "behind", "mixed"].map((kind) => `votes ${kind}`),
+  ...["heartbeats late", "heartbeats lost", "wait", "wait under a fast clock", "dot yes", "dot coming"],
+  ...["since a fault", "since a step-down", "no time"],
+];
+
+Deno.test("in random runs, each stated duration, cause and vote dot agrees with the messages and timers", () => {
+  const checked = new Set<string>();
+
+  for (let seed = 1; seed <= SEED_COUNT; seed++) checkRun(seed, checked);
+
+  assert.deepEqual(CLAIMS.filter((claim) => !checked.has(claim)), [], "claims that no run made");
+});
+
+function checkRun(seed: number, checked: Set<string>): void {
+  const prng = new Prng(seed), wire = new Wire(), oracle = new TimingOracle(wire, checked);
+  const trouble = TROUBLES[seed % TROUBLES.length]!;
+  const plan = { seed, size: prng.pick([3, 3, 4, 5, 5, 7]), rules: prng.pick(["etcd", "textbook"] as const) };
+  const broken = trouble === equalTimeouts ? { broken: "randomTimeouts", rules: "textbook" } as const : {};
+  const { run, builder } = new AccountedRun({ ...plan, ...broken, behaviour: BEHAVIOUR }, wire.listener);
+  wire.run = run;
+  for (const id of run.sim.ids) wire.read(id);
+  const known = new Map<number, Line["outcome"]>(), past = new Map<number, unknown>();
+  const pass = (ms: number) => {
+    for (const endMs = run.nowMs + ms; run.nowMs < endMs;) {
+      wire.step();
+      for (const line of builder.account.sections.at(-1)!.lines) {
+        if (line.outcome === known.get(line.id)) continue;
+        known.set(line.id, line.outcome);
+        explained(`seed ${seed} at ${run.nowMs} ms: ${JSON.stringify(line)}`, () => oracle.check(line));
+      }
+      if (run.nowMs % 37 !== 0) continue;
+      builder.passTo(run.nowMs);
+      past.set(run.nowMs, stormAt(builder.account.storms, Infinity));
+      const frame = new SimPicture().of(run, { events: [], clock: CLOCK });
+      explained(`seed ${seed} at ${run.nowMs} ms`, () => oracle.checkDots(frame));
+    }
+  };
+  const act = (actions: readonly ClusterAction[]) => {
+    for (const action of actions) run.act(action);
+    for (const id of run.sim.ids) wire.read(id);
+  };
+
+  pass(1_000);
+  const leader = run.sim.leader();
+  if (leader === null) return;
+  trouble({ run, prng, leader, act, pass });
+  if (prng.chance(700) && run.sim.leader() === leader) {
+    oracle.faults.set(run.sim.member(leader).member!.term, run.nowMs);
+    const others = run.sim.ids.filter((id) => id !== leader);
+    act([prng.pick<ClusterAction>([
+      { kind: "crash", member: leader },
+      { kind: "pause", member: leader },
+      { kind: "partition", groups: [[leader], others] },
+    ])]);
+  }
+  pass(4_000);
+
+  for (const [ms, storm] of past) {
+    assert.deepEqual(stormAt(builder.account.storms, ms), storm, `seed ${seed}: ${ms}`);
+  }
+}
+
+interface Scene {
+  readonly run: SimRun;
+  readonly prng: Prng;
+  readonly leader: MemberId;
+  act(actions: readonly ClusterAction[]): void;
+  pass(ms: number): void;
+}
+
+function links(
+  { run: { sim }, act }: Scene,
+  quality: () => { delayMs?: number; lossPerMille?: number },
+): void {
+  const pairs = sim.ids.flatMap((from) => sim.ids.filter((to) => to !== from).map((to) => ({ from, to })));
+  act(pairs.map((pair) => {
+    const { delayMs = 0, lossPerMille = 0 } = quality();
+    return {
+      kind: "link",
+      ...pair,
+      settings: { delayMsMin: 9 + delayMs, delayMsMax: 15 + delayMs, lossPerMille },
+    };
+  }));
+}
+
+function slowLinks(scene: Scene, delayMs = scene.prng.pick([90, 110, 130, 200, 400])): void {
+  links(scene, () => ({ delayMs }));
+}
+
+function lossyLinks(scene: Scene, lossPerMille = scene.prng.pick([400, 450, 600])): void {
+  links(scene, () => ({ lossPerMille }));
+}
+
+function unevenLinks(scene: Scene): void {
+  const { prng } = scene;
+  links(scene, () => ({ delayMs: prng.pick([0, 60, 150, 400]), lossPerMille: prng.pick([0, 0, 100, 500]) }));
+}
+
+function equalTimeouts(scene: Scene): void {
+  slowLinks(scene, 40);
+}
+
+/** Followers that have missed a write keep timing out before the others. */
+function fastLaggards({ run, leader, act, pass }: Scene): void {
+  const followers = run.sim.ids.filter((id) => id !== leader);
+  const laggards = followers.slice(0, Math.floor(followers.length / 2));
+  act(laggards.map((member) => ({ kind: "crash", member })));
+  act([{ kind: "request", member: leader, request: put("1") }]);
+  pass(60);
+  act(laggards.map((member) => ({ kind: "restart", member })));
+  act(laggards.map((member) => ({ kind: "clock", member, tickEveryMs: 10 })));
+  act(
+    laggards.map((to) => ({
+      kind: "link",
+      from: leader,
+      to,
+      settings: { delayMsMin: 9_000, delayMsMax: 9_000 },
+    })),
+  );
+}
+
+/** The leader and one follower cannot hear each other, while both reach all the others. */
+function partialPartition({ run, leader, act }: Scene): void {
+  act([{ kind: "cutBoth", a: leader, b: run.sim.ids.find((id) => id !== leader)! }]);
+}
+
+function fastClock({ run, prng, act }: Scene): void {
+  act([{ kind: "clock", member: prng.pick(run.sim.ids), tickEveryMs: 15 }]);
+}
+
+const TROUBLES: readonly ((scene: Scene) => void)[] = [
+  slowLinks,
+  lossyLinks,
+  unevenLinks,
+  equalTimeouts,
+  fastLaggards,
+  partialPartition,
+  fastClock,
+  slowLinks,
+  lossyLinks,
+];
+
+function explained(where: string, check: () => void): void {
+  try {
+    check();
+  } catch (cause) {
+    throw new Error(`${(cause as Error).message}: ${where}`, { cause });
+  }
+}
