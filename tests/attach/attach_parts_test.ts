@@ -43,6 +43,7 @@ import { AttachedCluster } from "#web/pages/attach/stage/attached_cluster.ts";
 import { FrameRecord } from "#web/pages/attach/stage/frame_record.ts";
 import { attachEn } from "#web/pages/attach/en.ts";
 import { attachZh } from "#web/pages/attach/zh.ts";
+import { KeptEntries } from "#web/pages/attach/connection/kept_entries.ts";
 import { attachedFrame } from "#web/pages/attach/stage/attached_frame.ts";
 import { diskCountAt } from "#web/watch/drawings/log/log_slots.ts";
 import { connectivity } from "#core/cluster/frame/reading.ts";
@@ -467,7 +468,16 @@ Deno.test("the frame of an attached cluster holds what is reported, and claims n
   const reports = new Map([["a", { report: glance }], ["b", { report: watches.b.status }]]);
   const frameWith = (leader) =>
     attachedFrame(
-      { nodes, leader, nowMs: 0, events: [], ballots: [], reports, of: ({ key }) => watches[key] },
+      {
+        nodes,
+        leader,
+        nowMs: 0,
+        events: [],
+        ballots: [],
+        keptEntries: new KeptEntries(),
+        reports,
+        of: ({ key }) => watches[key],
+      },
       attachEn,
     );
 

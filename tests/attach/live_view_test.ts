@@ -292,3 +292,47 @@ pageTest(
     await chapter.getByText(/n2 was elected in term 3/).waitFor();
   },
 );
+
+pageTest(
+  "a page that hangs blames no member, but one that hangs itself is named",
+  "blank",
+  async ({ page, url }) => {
+    const members = await attach(page, url), { tab } = page, { loop, onFetch: answer } = tab;
+    const frozen = new Set<string>();
+    const turn = () => new Promise((resolve) => loop.after(5, resolve, loop.page));
+    let hangCount = 3;
+    // A response takes several turns of the page's event loop.
+    tab.onFetch = (address, init) =>
+      new Promise((resolve, reject) => {
+        init.signal?.addEventListener("abort", () => reject(init.signal.reason));
+        if (address.endsWith("/status") && hangCount-- > 0) loop.page.stalledUntilMs = loop.nowMs + 4_000;
+        if (!frozen.has(new URL(address).port)) turn().then(turn).then(() => resolve(answer(address, init)));
+      });
+
+    await members.polled();
+    await members.polled();
+    assert.equal(await accountOf(page).getByText("stopped responding").count(), 0);
+
+    const frozenAtMs = loop.nowMs;
+    frozen.add("3");
+    await accountOf(page).getByText("n3 stopped responding.").waitFor();
+    assert(loop.nowMs - frozenAtMs < 3_500);
+  },
+);
+
+pageTest(
+  "real terms that pass without a leader are one line, without a cause",
+  "blank",
+  async ({ page, url }) => {
+    const members = await attach(page, url);
+
+    for (members.leader = 0; members.term < 8; members.term++) await members.polled();
+
+    await accountOf(page).getByText(/^Elections have been failing for about [\d.]+ s, in terms 3 to 7\.$/)
+      .waitFor();
+    Object.assign(members, { leader: 2, term: 9 });
+    await accountOf(page).getByText(/n2 was elected in term 9, after about [\d.]+ s without a leader/)
+      .waitFor();
+    await accountOf(page).getByText(/^Elections failed for about/).waitFor();
+  },
+);

@@ -24,13 +24,26 @@ function drawnIn(document) {
       const endsInCell =
         [...row.querySelectorAll(".clickable .log-cell")].at(-1)?.dataset.index !== undefined;
       const end = endsInCell ? cells.at(-1).index : row.querySelector(".bar") ? +commit : Infinity;
-      return { member, role, term: +term, commit: +commit, cells, end, endsInCell, isCurrent };
+      return {
+        member,
+        role,
+        term: +term,
+        commit: +commit,
+        cells,
+        end,
+        endsInCell,
+        isCurrent,
+        isSilent: state === "silent",
+      };
     },
   );
 }
 
-/** @returns whether there was a leader to compare with. */
-function assertPossible(members): boolean {
+/**
+ * @param dead the members that cannot have stored what is committed now.
+ * @returns whether there was a leader to compare with.
+ */
+function assertPossible(members, dead = []): boolean {
   const current = members.filter(({ isCurrent }) => isCurrent), where = JSON.stringify(members);
   const isMinority = (some) => some.length < members.length / 2;
   const leaders = current.filter(({ role }) => role === "leader");
@@ -43,8 +56,10 @@ function assertPossible(members): boolean {
     }
   }
   const committed = Math.max(...members.map(({ commit }) => commit));
+  const behind = current.filter(({ end, endsInCell }) => endsInCell && end < committed);
   assert(
-    isMinority(current.filter(({ end, endsInCell }) => endsInCell && end < committed)),
+    behind.length === 0 ||
+      isMinority([...behind, ...members.filter(({ member, isSilent }) => isSilent && dead.includes(member))]),
     `committed without a quorum: ${where}`,
   );
   return leaders.length > 0;
@@ -123,3 +138,112 @@ for (const [at, [name, isTraced]] of Object.entries(CLUSTERS).entries()) {
     assert.deepEqual(atRest.map(({ member, commit }) => [member, commit]), actual, "nothing stays held back");
   });
 }
+
+async function attached(page, url, { seed, isTraced }) {
+  const random = new Prng(seed), cluster = new SimulatedMembers(page, { random, isTraced });
+  const { run, members } = cluster, { document } = page.tab.window;
+  await connect(page, url, members.map(({ endpoint }) => endpoint));
+  await cluster.pass(2_000);
+  const write = (member = cluster.leader?.id) =>
+    member && run.act({ kind: "request", member, request: put("k", `${run.nowMs}`) });
+  const lines = () => [...document.querySelectorAll("[data-line]")].map(textOf).join("\n");
+  const followers = members.filter((one) => one !== cluster.leader);
+  return { random, cluster, run, followers, document, write, lines };
+}
+
+for (const size of [3, 5]) {
+  pageWalk(
+    `with a minority of ${size} dead, no commit is drawn on too few disks`,
+    size,
+    async ({ page, url }) => {
+      const { random, cluster, run, followers, document, write } = await attached(page, url, {
+        seed: size,
+        isTraced: Array(size).fill(true),
+      });
+      const dead = followers.slice(0, Math.floor(size / 2));
+      for (const { id } of dead) run.act({ kind: "crash", member: id });
+      await cluster.pass(1_500);
+
+      await cluster.pass(4_000, () => {
+        if (random.chance(100)) write();
+        if (run.nowMs % 50 === 0) assertPossible(drawnIn(document), dead.map(({ name }) => name));
+      });
+    },
+  );
+}
+
+pageWalk("a member that only the page cannot reach holds no commit back", 1, async ({ page, url }) => {
+  const { random, cluster, run, followers: [unseen, cutOff], document, write } = await attached(page, url, {
+    seed: 1,
+    isTraced: [true, true, true],
+  });
+  unseen.isReachable = false;
+  run.act({ kind: "cutBoth", a: cluster.leader.id, b: cutOff.id });
+  const rowOf = ({ name }) => drawnIn(document).find(({ member }) => member === name);
+  const [commits, drawn] = [[], []];
+
+  await cluster.pass(4_000, () => {
+    if (random.chance(100)) write();
+    if (run.nowMs % 100 !== 0) return;
+    commits.push(run.sim.view(cluster.leader.id).commit);
+    drawn.push(rowOf(cluster.leader).commit);
+    assertPossible(drawnIn(document).filter(({ member }) => member !== cutOff.name));
+  });
+  await cluster.pass(2_000);
+
+  assert.deepEqual(drawn, drawn.toSorted((a, b) => a - b), "a commit was lowered");
+  assert(drawn.slice(8).every((commit, at) => commit >= commits[at]), "the picture lags by more than 0.8 s");
+  assert.equal(rowOf(cluster.leader).commit, run.sim.view(cluster.leader.id).commit);
+  assert(rowOf(cutOff).isCurrent, "a member that really lacks the entries is not marked as older");
+});
+
+pageWalk("a conflict stays in view while the log runs on", 1, async ({ page, url }) => {
+  const { cluster, run, followers, document, write } = await attached(page, url, {
+    seed: 1,
+    isTraced: [true, true, true],
+  });
+  const old = cluster.leader, index = run.sim.view(old.id).lastIndex + 1;
+  run.act({ kind: "partition", groups: [[old.id], followers.map(({ id }) => id)] });
+  write(old.id);
+  await cluster.pass(4_000);
+
+  await cluster.pass(2_000, () => write());
+
+  const termsAtConflict = drawnIn(document).map(({ cells }) =>
+    cells.find((cell) => cell.index === index)?.term
+  );
+  assert.deepEqual(termsAtConflict.sort(), [2, 3, 3]);
+  assert.doesNotMatch(textOf(document.querySelector("main")), /may conflict/);
+});
+
+for (const [fault, isTraced] of [["crash", true], ["crash", false], ["pause", true], ["pause", false]]) {
+  const members = isTraced ? "traced" : "polled";
+  pageWalk(
+    `after a ${fault}, the time without a leader is about right for ${members} members`,
+    1,
+    async ({ page, url }) => {
+      const { cluster, run, lines } = await attached(page, url, {
+        seed: 2,
+        isTraced: Array(3).fill(isTraced),
+      });
+      let trueMs = 0;
+
+      run.act({ kind: fault, member: cluster.leader.id });
+      await cluster.pass(8_000, () => trueMs += cluster.leader ? 0 : 10);
+
+      const statedMs = 1000 * /elected in term \d, after about ([\d.]+) s without a leader/.exec(lines())[1];
+      assert(Math.abs(statedMs - trueMs) <= (isTraced ? 300 : 600), `${statedMs} ms for ${trueMs} ms`);
+    },
+  );
+}
+
+pageWalk("a leader that the page had long lost gives no time without one", 1, async ({ page, url }) => {
+  const { cluster, run, lines } = await attached(page, url, { seed: 1, isTraced: [true, true, true] });
+  cluster.leader.isReachable = false;
+  await cluster.pass(6_000);
+
+  run.act({ kind: "crash", member: cluster.leader.id });
+  await cluster.pass(8_000);
+
+  assert.match(lines(), /was elected in term 3\./);
+});

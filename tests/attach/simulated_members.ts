@@ -37,6 +37,8 @@ export class SimulatedMembers {
       phaseMs: STEP_MS * random.below(BEAT_MS / STEP_MS),
       delayMs: random.below(120),
       isServing: true,
+      /** False: only the page cannot reach it. */
+      isReachable: true,
       requests: [],
       trace: null,
     }));
@@ -71,7 +73,7 @@ export class SimulatedMembers {
     const send = (deliver) => this.#deliveries.push({ atMs: this.run.nowMs + one.delayMs, deliver });
     if (state === "paused") return;
     one.isServing = member !== null && (one.isServing || member.view().leader !== null);
-    if (!one.isServing) {
+    if (!one.isServing || !one.isReachable) {
       for (const { reject } of one.requests.splice(0)) reject(new TypeError("Failed to fetch"));
       if (trace) send(() => trace.stream.close());
       one.trace = null;

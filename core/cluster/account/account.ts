@@ -96,7 +96,10 @@ export class AccountBuilder {
       const { member, requestId } = action;
       return this.#requests.take(member, { kind: "responded", requestId, outcome: CANCELLED });
     }
-    if (event.verb === "newTerm") return this.#elections.storms.observeTerm(Number(event.names[0]));
+    if (event.verb === "failedTerms") {
+      const [firstTerm = 0, lastTerm = 0, ms = 0] = event.names.map(Number);
+      return this.#elections.storms.observe({ firstTerm, lastTerm, ms });
+    }
     if (this.#faults.take(event)) this.#elections.startAfresh();
     if (action?.kind === "crash") this.#stop(action.member);
     if (action) this.#elections.leadership.review();

@@ -52,8 +52,6 @@ export class Storms {
   /** While leaders keep being replaced, only the present one has a line. */
   #winnerLine: LineRef | null = null;
   #leaderChangedAtMs = 0;
-  /** The first term that a real cluster has reported since it lost its leader. */
-  #firstObservedTerm: Term | null = null;
 
   constructor(ledger: Ledger, cluster: KnownCluster) {
     this.#ledger = ledger;
@@ -119,21 +117,19 @@ export class Storms {
     if (!isShown(this.#replacing) || summary.cause !== null) this.#publish(summary);
   }
 
-  /** A real cluster has reported a higher term, and no leader. So the terms before that one have failed. */
-  observeTerm(term: Term): void {
-    const firstTerm = this.#firstObservedTerm ??= term;
-    this.#failing ??= this.#spellFrom(this.#ledger.nowMs, null);
-    const count = term - firstTerm;
-    if (count < STORM_COUNT_MIN) return;
-    const summary = {
+  /** A real cluster has passed these terms without a leader. It reports no more than that. */
+  observe(
+    { firstTerm, lastTerm, ms }: Pick<Storm, "firstTerm" | "lastTerm"> & { readonly ms: number },
+  ): void {
+    const count = lastTerm - firstTerm + 1;
+    this.#failing = this.#spellFrom(this.#ledger.nowMs - ms, this.#failing);
+    this.#show(this.#failing, {
       ...new FailedCampaigns().summary,
       count,
       firstTerm,
-      lastTerm: term - 1,
+      lastTerm,
       isPreVote: false,
-    };
-    this.#show(this.#failing, summary);
-    this.#publish(summary);
+    });
   }
 
   /** Writes a winner's line. */
@@ -240,7 +236,6 @@ export class Storms {
     if (this.#failing) this.#ledger.close(this.#failing.line);
     this.#failing = null;
     this.#failures = new FailedCampaigns();
-    this.#firstObservedTerm = null;
   }
 
   #endReplacing(): void {

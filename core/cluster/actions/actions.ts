@@ -96,6 +96,8 @@ export type OperatorAction =
     readonly deadlineTicks: number;
     /** Set when this is part of aligning or spreading all timers, which is reported as one action. */
     readonly gesture?: "align" | "spread";
+    /** The timer starts again, and the member ticks on the multiples of its tick, in step with all others that do. */
+    readonly alignsTicks?: true;
   }
   | { readonly kind: "request"; readonly member: MemberId; readonly request: ClientRequest };
 
@@ -167,3 +169,15 @@ export interface TimedAction<A extends ClusterAction = ClusterAction> {
 
 /** What happens to a frame in flight: it is held, lost, duplicated, or delivered at once. */
 export type FrameFate = "hold" | "drop" | "duplicate" | "deliver";
+
+/** The part of a `pin` that the member does itself. Its host moves the ticks. */
+export function pinRequestOf(
+  { deadlineTicks, alignsTicks }: Extract<OperatorAction, { kind: "pin" }>,
+): ClientRequest {
+  return { kind: "pinElection", deadlineTicks, ...(alignsTicks && { restarts: true }) };
+}
+
+/** The next multiple of a member's tick on the cluster's clock. */
+export function alignedTickAfter(nowMs: number, tickEveryMs: number): number {
+  return Math.ceil((Math.floor(nowMs / tickEveryMs) + 1) * tickEveryMs);
+}

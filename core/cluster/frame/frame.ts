@@ -2,7 +2,7 @@
 // from it. Live and simulated clusters, past moments and branches all have this form.
 
 import type { MemberId } from "../../base/ids.ts";
-import type { MemberView } from "../../member/view/view.ts";
+import type { LogCell, MemberView } from "../../member/view/view.ts";
 import type { MessageKind } from "../../member/raft/message.ts";
 import type { ClusterEvent } from "../events.ts";
 import type { LinkCut, LinkFault } from "../network/links.ts";
@@ -85,6 +85,8 @@ export interface HostedMember {
    * answer.
    */
   readonly report?: MemberReport;
+  /** Entries before those in its view, from its earlier reports. Oldest first, and with gaps. */
+  readonly keptEntries?: readonly LogCell[];
 }
 
 /**

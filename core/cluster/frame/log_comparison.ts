@@ -4,7 +4,7 @@
 import type { LogIndex, MemberId } from "../../base/ids.ts";
 import type { LogCell } from "../../member/view/view.ts";
 import type { ClusterFrame } from "./frame.ts";
-import { cellAt, firstReportedIndex, type ReportedLog, reportedLogOf } from "./reported_log.ts";
+import { cellAt, cellsIn, type ReportedLog, reportedLogOf } from "./reported_log.ts";
 
 export interface LogComparison {
   readonly logs: readonly ReportedLog[];
@@ -53,20 +53,29 @@ export function compareLogs(frame: ClusterFrame): LogComparison {
 /** @param isSafe whether Raft's guarantees hold, so that they can stand in for entries that are not reported. */
 function differenceOf(a: ReportedLog, b: ReportedLog, isSafe: boolean): Difference | null {
   const [shorter, longer] = a.lastIndex <= b.lastIndex ? [a, b] : [b, a];
-  const first = Math.max(firstReportedIndex(a), firstReportedIndex(b));
   const last = shorter.lastIndex;
   // Entries that both have committed are equal. (State Machine Safety)
   const bothCommitted = isSafe ? Math.min(a.commit, b.commit) : 0;
-  for (let index = first; index <= last; index++) {
-    if (!differ(cellAt(a, index), cellAt(b, index), isSafe)) continue;
-    const agreedIndex = index > first ? index - 1 : Math.min(bothCommitted, index - 1);
+  // One equal entry makes all earlier ones equal. (Log Matching)
+  let equalIndex = 0;
+  for (const cell of cellsIn(shorter, { first: 1, last })) {
+    const { index } = cell, other = cellAt(longer, index);
+    if (other === undefined) continue;
+    if (!differ(cell, other, isSafe)) {
+      equalIndex = index;
+      continue;
+    }
+    const agreedIndex = Math.max(equalIndex, Math.min(bothCommitted, index - 1));
     return { kind: agreedIndex === index - 1 ? "from" : "atOrBefore", index, agreedIndex };
   }
-  // One equal entry makes all earlier ones equal. (Log Matching)
-  if (first <= last || last <= bothCommitted) return null;
+  if (last <= Math.max(equalIndex, bothCommitted)) return null;
 
   // The shorter log ends before the reported part of the longer one begins.
-  const open: Difference = { kind: "possible", index: last, agreedIndex: bothCommitted };
+  const open: Difference = {
+    kind: "possible",
+    index: last,
+    agreedIndex: Math.max(equalIndex, bothCommitted),
+  };
   const lastTerm = shorter.cells.at(-1)?.term;
   const laterTerm = longer.cells[0]?.term;
   if (lastTerm === undefined || laterTerm === undefined) return open;
@@ -76,8 +85,7 @@ function differenceOf(a: ReportedLog, b: ReportedLog, isSafe: boolean): Differen
   return isSafe && lastTerm === laterTerm ? null : open;
 }
 
-function differ(a: LogCell | undefined, b: LogCell | undefined, isSafe: boolean): boolean {
-  if (a === undefined || b === undefined) return false;
+function differ(a: LogCell, b: LogCell, isSafe: boolean): boolean {
   if (a.term !== b.term || a.kind !== b.kind) return true;
   // Without the guarantees, a term can have two leaders. Labels of membership changes vary between members.
   const hasCommands = a.kind === "normal" && a.label !== "" && b.label !== "";

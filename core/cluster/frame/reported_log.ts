@@ -9,6 +9,8 @@ export interface ReportedLog {
   readonly id: MemberId;
   /** The newest entries, oldest first. */
   readonly cells: readonly LogCell[];
+  /** Some earlier entries, which a remote member has reported before. */
+  readonly kept?: readonly LogCell[] | undefined;
   readonly lastIndex: LogIndex;
   readonly commit: LogIndex;
   /** A snapshot covers the entries up to here. */
@@ -35,6 +37,7 @@ export function reportedLogOf(member: HostedMember): ReportedLog | null {
   return {
     id,
     cells,
+    ...(member.keptEntries?.length && { kept: member.keptEntries }),
     lastIndex,
     commit: Math.min(view.commit, lastIndex),
     snapshotIndex: Math.max(view.snapshotIndex, view.firstIndex - 1),
@@ -54,5 +57,13 @@ export function firstReportedIndex({ cells, lastIndex }: ReportedLog): LogIndex 
 }
 
 export function cellAt(log: ReportedLog, index: LogIndex): LogCell | undefined {
-  return log.cells[index - firstReportedIndex(log)];
+  return log.cells[index - firstReportedIndex(log)] ?? log.kept?.find((cell) => cell.index === index);
+}
+
+/** The known entries from `first` to `last`, oldest first. */
+export function cellsIn(
+  { kept = [], cells }: ReportedLog,
+  { first, last }: { readonly first: LogIndex; readonly last: LogIndex },
+): readonly LogCell[] {
+  return [...kept, ...cells].filter(({ index }) => first <= index && index <= last);
 }

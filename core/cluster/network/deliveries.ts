@@ -58,7 +58,7 @@ export class DeliveryLog {
     return [...this.#votes, ...[...this.#heartbeats.values()].flat()].sort((a, b) => a.atMs - b.atMs);
   }
 
-  /** Call this before the receiver's events of that step. */
+  /** Call this before the receiver's events of that step, unless it ignores the sender as a removed member. */
   arrived(message: Header, { atMs, sentAtMs }: Pick<Delivery, "atMs" | "sentAtMs">): void {
     this.#note(message, { kind: "arrived", atMs, sentAtMs });
   }

@@ -64,7 +64,7 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
       : `${a}'s clock runs at ${percent}% of the usual speed.`,
   leap: (a, ms) => `${a}'s clock has jumped ${ms} ms ahead.`,
   pin: (a, b) => `${a}'s election timeout is set to ${b === "1" ? "1 tick" : `${b} ticks`}.`,
-  alignTimers: () => ["The election timers are aligned.", " They expire at the same moment."],
+  alignTimers: () => ["The election timers are aligned.", " They have the same timeout."],
   spreadTimers: (a) => ["The election timers are staggered.", ` ${a} times out first.`],
   add: (a) => `The cluster is asked to add ${a}.`,
   "add learner": (a) => `The cluster is asked to add ${a} as a learner.`,

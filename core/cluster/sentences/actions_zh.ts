@@ -62,7 +62,7 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
     percent === "100" ? `${a} 的时钟恢复正常。` : `${a} 的时钟${B}以平常 ${percent}% 的速度运行。`,
   leap: (a, ms) => `${a} 的时钟向前跳了 ${ms} 毫秒。`,
   pin: (a, b) => `${a} 的选举计时器${B}设为 ${b} 个 tick。`,
-  alignTimers: () => ["选举计时器已对齐。", `${B}它们会同时到期。`],
+  alignTimers: () => ["选举计时器已对齐。", `${B}它们的超时时间相同。`],
   spreadTimers: (a) => ["选举计时器已错开。", `${B}${a} 的最先到期。`],
   add: (a) => `请求集群添加 ${a}。`,
   "add learner": (a) => `请求集群把 ${a} 添加为学习者。`,

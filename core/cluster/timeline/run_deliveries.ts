@@ -42,7 +42,8 @@ export class RunDeliveries {
   arrive(planned: PlannedEvent, sim: Simulator): void {
     const { event, atMs } = planned;
     if (event.kind !== "frame" || sim.network.isCut(event.from, event.to)) return;
-    if (!sim.ids.includes(event.to) || sim.member(event.to).state !== "running") return;
+    const receiver = sim.ids.includes(event.to) ? sim.member(event.to) : null;
+    if (receiver?.state !== "running" || receiver.member!.isRemoved(event.from)) return;
     const message = event.frame.read();
     if (message.kind === "malformed") return;
     this.#log.arrived(message, { atMs, sentAtMs: this.#sentAtMsOf(planned) });

@@ -263,8 +263,9 @@ export class RaftNode {
   }
 
   /** Sets the election timeout until the next change of role or term draws a new one. For scenarios. */
-  pinElectionDeadline(ticks: number): void {
+  pinElectionDeadline(ticks: number, restarts = false): void {
     assert(ticks >= 1, `an election deadline of ${ticks} ticks`);
+    if (restarts) this.#core.electionElapsed = 0;
     this.#core.setElectionDeadline(ticks);
   }
 

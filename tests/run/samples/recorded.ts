@@ -57,6 +57,7 @@ function liveFaults(leader: MemberId, member: MemberId): readonly ClusterCommand
     { kind: "link", from: leader, to: member, settings: { lossPerMille: 300, duplicatePerMille: 300 } },
     { kind: "heal" },
     { kind: "pin", member, deadlineTicks: 20 },
+    { kind: "pin", member, deadlineTicks: 20, gesture: "align", alignsTicks: true },
     { kind: "move", name: "infra4", site: "B" },
     { kind: "roundTrip", a: "A", b: "B", ms: 10 },
     { kind: "crash", member },

@@ -98,6 +98,7 @@ function processes(): SimRun {
     { kind: "crash", member, gesture: "startOver" },
     { kind: "restart", member, gesture: "takeBack" },
     { kind: "pin", member, deadlineTicks: 9, gesture: "align" },
+    { kind: "pin", member, deadlineTicks: 9, gesture: "align", alignsTicks: true },
     { kind: "clock", member, tickEveryMs: 17 },
     { kind: "transfer", to: member },
     { kind: "leap", member, ticks: 30 },

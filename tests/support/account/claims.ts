@@ -261,7 +261,7 @@ const REASONS: readonly Claim[] = [
     ({ line }) => /fail|replaced/.test(line.text),
   ],
   ["no reason", /does not reveal|not recorded/, () => false],
-  ["timer", /timer ran out after (?:about )?(\d+) ms/, (_, ms) => +ms >= 100],
+  ["timer", /timer ran out after (?:about )?(\d+) ms/, (_, ms) => +ms >= 120],
   [
     "told to take over",
     /The leader, (\w+), told/,

@@ -4,7 +4,7 @@
 import { createContext } from "svelte";
 import { Adviser } from "./advice/adviser.svelte.ts";
 import { situationOf } from "./advice/situation.ts";
-import { EndpointWatch, type TraceNews } from "./connection/endpoint_watch.svelte.ts";
+import { EndpointWatch, POLL_INTERVAL_MS, type TraceNews } from "./connection/endpoint_watch.svelte.ts";
 import { type Endpoint, ENDPOINT_COUNT_MAX, isNamedHost, readEndpoints } from "./connection/endpoints.ts";
 import type { Json, RequestResult } from "./connection/gateway.ts";
 import { isExplained } from "./local/injected_faults.ts";
@@ -12,6 +12,7 @@ import { KeyEditor } from "./editors/key_editor.svelte.ts";
 import { LeaseEditor } from "./editors/lease_editor.svelte.ts";
 import { mergedRates, type Rate } from "./connection/link_rates.ts";
 import type { LocalControl } from "./local/local_control.svelte.ts";
+import { KeptEntries } from "./connection/kept_entries.ts";
 import { pause } from "./connection/pause.ts";
 import { type Login, type LoginProblem, loginProblemOf } from "./connection/login.ts";
 import {
@@ -28,9 +29,10 @@ import { captionOf, type KeyRequest, requestEvent, verdictEvent } from "./events
 import { decimalOf, type HexId, type ListedMember, readMembers } from "./connection/responses.ts";
 import type { Ballot } from "./connection/trace_watch.svelte.ts";
 import { EventSequencer } from "./events/event_sequencer.ts";
-import { type AlignedReport, type Report, ReportAligner } from "./connection/report_aligner.ts";
+import { type AlignedReport, isTrace, type Report, ReportAligner } from "./connection/report_aligner.ts";
 
 const MEMBERS_EVERY_MS = 1_000;
+const TRACE_INTERVAL_MS = 100;
 const NOW_EVERY_MS = 250;
 const FOLLOWED_WRITES_MAX = 50;
 const ACCESS_PROBE = { key: btoa("health"), serializable: true, count_only: true };
@@ -48,6 +50,7 @@ export class Attachment {
   events: readonly EventEntry[] = $state.raw([]);
   /** The reports to draw, by the keys of the nodes that have any. */
   reports: ReadonlyMap<string, AlignedReport> = $state.raw(new Map());
+  readonly keptEntries = new KeptEntries();
   /** Grows whenever the page connects or detaches. */
   connectionCount = $state(0);
   /** Set only if `cluster start` manages the cluster. */
@@ -182,6 +185,7 @@ export class Attachment {
     this.clusterId = null;
     this.events = [];
     this.#followedWrites.clear();
+    this.keptEntries.clear();
     this.connectionCount += 1;
     this.chosen = null;
     this.pane = null;
@@ -304,6 +308,8 @@ export class Attachment {
       cuts: this.control?.status?.cuts,
       polledAtMs: Math.min(...polled.map(({ polledAtMs }) => polledAtMs)),
       awaitsVotes: this.#awaitsVotes(),
+      term: Math.max(0, ...this.#answering.map(({ status }) => status!.term)),
+      lagMs: this.#answering.every(({ trace }) => trace !== null) ? TRACE_INTERVAL_MS : POLL_INTERVAL_MS,
       lastHeardMs: (id) => this.own.find(({ status }) => status?.header.memberId === id)?.heardAtMs ?? 0,
     }, Date.now());
     this.events = this.#sequencer.entries;
@@ -319,7 +325,9 @@ export class Attachment {
       if (hasState && watch?.status) newest.set(node.key, watch.trace?.glance ?? watch.status);
     }
     const voters = this.nodes.filter(({ id, isLearner }) => id !== null && !isLearner).map(({ key }) => key);
-    this.reports = this.#aligner.align(newest, { voters, nowMs: Date.now() });
+    const reports = this.#aligner.align(newest, { voters, nowMs: Date.now() });
+    for (const [key, { report }] of reports) if (isTrace(report)) this.keptEntries.take(key, report);
+    this.reports = reports;
   }
 
   #awaitsVotes(): boolean {

@@ -31,6 +31,8 @@ export interface MemberControl {
   setClock(notice: ClockNotice): void;
   setLinks(links: NetworkState): void;
   setDisk(fault: DiskFault): void;
+  /** From now on, the member ticks in step with all others that were told this. */
+  alignTicks(): void;
   /** Stops the member's clock. Frames, finished writes and requests wait. (SIGSTOP) */
   pause(): void;
   resume(): void;

@@ -95,7 +95,12 @@ export const SAVED_ACTIONS: SavedActions = {
   transfer: { since: 1, fields: { to: member } },
   pin: {
     since: 1,
-    fields: { member, deadlineTicks: DEADLINE_TICKS, gesture: v.optional(v.picklist(["align", "spread"])) },
+    fields: {
+      member,
+      deadlineTicks: DEADLINE_TICKS,
+      gesture: v.optional(v.picklist(["align", "spread"])),
+      alignsTicks: v.optional(v.literal(true)),
+    },
   },
 
   cut: { since: 1, fields: DIRECTION },
@@ -119,6 +124,14 @@ export const SAVED_ACTIONS: SavedActions = {
   taken: { since: 1, fields: { member, requestId: COUNT, count: COUNT } },
   cancel: { since: 1, fields: { member, requestId: COUNT } },
 };
+
+/** The version of runs that align the members' ticks. A `pin` of an older run leaves them as they are. */
+export const ALIGNED_RUN_VERSION = 16;
+
+/** The first format that holds an action. */
+export function firstVersionOf(action: ClusterAction): number {
+  return action.kind === "pin" && action.alignsTicks ? ALIGNED_RUN_VERSION : SAVED_ACTIONS[action.kind].since;
+}
 
 const FIELDS = Object.entries(SAVED_ACTIONS).map(([kind, { fields }]) => [kind, fields]);
 

@@ -104,7 +104,7 @@ export const SAVED_REQUESTS: FieldsByKind<ClientRequest> = {
   voters: { voters: v.array(MEMBER_ID) },
   moveLeader: { target: MEMBER_ID },
   campaign: {},
-  pinElection: { deadlineTicks: DEADLINE_TICKS },
+  pinElection: { deadlineTicks: DEADLINE_TICKS, restarts: v.optional(v.literal(true)) },
 
   status: {},
   hash: {},

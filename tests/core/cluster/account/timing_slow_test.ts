@@ -71,7 +71,7 @@ function checkRun(seed: number, checked: Set<string>): void {
       { kind: "partition", groups: [[leader], others] },
     ])]);
   }
-  pass(4_000);
+  pass(trouble === slowLinks ? 7_000 : 4_000);
 
   for (const [ms, storm] of past) {
     assert.deepEqual(stormAt(builder.account.storms, ms), storm, `seed ${seed}: ${ms}`);
@@ -101,7 +101,7 @@ function links(
   }));
 }
 
-function slowLinks(scene: Scene, delayMs = scene.prng.pick([90, 110, 130, 200, 400])): void {
+function slowLinks(scene: Scene, delayMs = scene.prng.pick([90, 100, 110, 130, 400])): void {
   links(scene, () => ({ delayMs }));
 }
 

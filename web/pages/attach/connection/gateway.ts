@@ -1,6 +1,7 @@
 // A client for a member's JSON gateway, which returns failures as values. Browsers hide why a request failed,
 // so the client probes for the reason where it can.
 
+import { withDeadline } from "./deadline.ts";
 import { jsonOf } from "./json_lines.ts";
 import type { Json, NoResponse, Refused, RequestResult } from "./answer.ts";
 import { type Endpoint, isMixedContent } from "./endpoints.ts";
@@ -64,10 +65,11 @@ export class Gateway {
   }
 
   /** Fetches a path as text. Returns null on any failure. */
-  async text(path: string): Promise<string | null> {
-    const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
-    const opened = await this.#open(path, { method: "GET" }, signal);
-    return opened.kind === "ok" ? await readBody(opened.value).catch(() => null) : null;
+  text(path: string): Promise<string | null> {
+    return withDeadline(REQUEST_TIMEOUT_MS, async (signal) => {
+      const opened = await this.#open(path, { method: "GET" }, signal);
+      return opened.kind === "ok" ? await readBody(opened.value).catch(() => null) : null;
+    });
   }
 
   /**
@@ -104,11 +106,13 @@ export class Gateway {
 
   async #fetchJson(path: string, init: RequestInit, msMax: number): Promise<RequestResult<Json>> {
     try {
-      const signal = AbortSignal.any([this.#signal, AbortSignal.timeout(msMax)]);
-      const response = await fetch(this.endpoint + path, { ...FETCH_DEFAULTS, ...init, signal });
-      const json = jsonOf(await readBody(response.body));
-      if (!response.ok) return refusalOf(response.status, json);
-      return json === null ? { kind: "silent", why: "foreign" } : { kind: "ok", value: json };
+      return await withDeadline(msMax, async (deadline) => {
+        const signal = AbortSignal.any([this.#signal, deadline]);
+        const response = await fetch(this.endpoint + path, { ...FETCH_DEFAULTS, ...init, signal });
+        const json = jsonOf(await readBody(response.body));
+        if (!response.ok) return refusalOf(response.status, json);
+        return json === null ? { kind: "silent", why: "foreign" } : { kind: "ok", value: json };
+      });
     } catch (error) {
       return await this.#diagnoseFailure(error);
     }

@@ -120,7 +120,11 @@ function isOnlyApplying(leader: Report, follower: Report): boolean {
   return !isTrace(leader) && leader.term === follower.term && leader.index >= drawnCommit(follower);
 }
 
-/** A leader's term and a committed entry have reached a quorum. Returns the voters that lack them, if too many do. */
+/**
+ * A leader's term and a committed entry have reached a quorum. Returns the voters that lack them, if too many do.
+ * A silent voter counts as lacking them, since no row shows otherwise. It may be silent only to this page, so that
+ * can delay a report or mark another as older, but never lowers a commit.
+ */
 function votersBehind(
   one: Received,
   cut: readonly Received[],
@@ -133,7 +137,8 @@ function votersBehind(
     committedTerm !== undefined && (termAt(report, commit) ?? committedTerm) !== committedTerm;
   // A poll does not say where a log ends.
   const lacksEntry = (report: Report) => isTrace(report) && (report.lastIndex < commit || differs(report));
-  const spareCount = voters.length - majorityOf(voters.length);
+  const silentCount = voters.filter((voter) => !cut.some(({ id }) => id === voter)).length;
+  const spareCount = voters.length - majorityOf(voters.length) - silentCount;
   return [lacksTerm, lacksEntry]
     .map((lacks) => cut.filter(({ id, report }) => voters.includes(id) && lacks(report)))
     .flatMap((behind) => behind.length > spareCount ? behind : []);

@@ -3,14 +3,14 @@
 
 import { countVoters, isHealthUnknown } from "../connection/attached_nodes.ts";
 import type { HexId } from "../connection/responses.ts";
-import { type EventEntry, EventObserver, type ObservedEvent, type Reading } from "./observed_events.ts";
+import { LeaderlessClock, type TimedReading } from "./leaderless_clock.ts";
+import { type EventEntry, EventObserver, type ObservedEvent } from "./observed_events.ts";
 
-export interface Evidence extends Reading {
+export interface Evidence extends TimedReading {
   /** Every source has been polled at this time or later. */
   readonly polledAtMs: number;
   /** A poll has revealed a new leader before the traces have brought the votes for it. */
   readonly awaitsVotes: boolean;
-  lastHeardMs(id: HexId): number;
 }
 
 interface Timed {
@@ -24,9 +24,11 @@ const EFFECTS: readonly ObservedEvent["kind"][] = ["voted", "handedOver", "disca
 
 export class EventSequencer {
   readonly #observer = new EventObserver();
+  readonly #clock = new LeaderlessClock();
   /** When the first of the waiting effects was seen; null if none waits. */
   #effectAtMs: number | null = null;
   #waiting: Timed[] = [];
+  #failedTerms: ObservedEvent | null = null;
 
   get entries(): readonly EventEntry[] {
     return this.#observer.entries;
@@ -46,6 +48,8 @@ export class EventSequencer {
 
   take(evidence: Evidence, nowMs: number): void {
     if (this.#observer.changesLeader(evidence)) this.#effectAtMs ??= nowMs;
+    const failedTerms = this.#clock.take(evidence, nowMs);
+    if (failedTerms !== null) this.#failedTerms = failedTerms;
     const effectAtMs = this.#effectAtMs ?? nowMs;
     const silentVoters = this.#silentParticipants(evidence);
     const isComplete = evidence.polledAtMs > effectAtMs && !evidence.awaitsVotes &&
@@ -62,11 +66,23 @@ export class EventSequencer {
     for (const name of silentVoters) this.#observer.add(effectAtMs, { kind: "tookPart", name });
     const votes = waiting.filter(({ what }) => what.kind === "voted");
     for (const { atMs, what } of votes) this.#observer.add(atMs, what);
-    this.#observer.takeLeader(evidence, votes.at(-1)?.atMs ?? effectAtMs);
+    // A former leader that took part was silent only to this page.
+    const { leader } = evidence;
+    const leaderlessMs = leader && silentVoters.length === 0
+      ? this.#clock.durationMs(leader.term)
+      : undefined;
+    if (leader !== null) this.#addFailedTerms(effectAtMs);
+    this.#observer.takeLeader(evidence, votes.at(-1)?.atMs ?? effectAtMs, leaderlessMs);
+    this.#addFailedTerms(nowMs);
     if (handover !== undefined) this.#observer.takeMembers(evidence, nowMs, evidence.lastHeardMs);
     for (const one of waiting) {
       if (one !== handover && !votes.includes(one)) this.#observer.add(one.atMs, one.what);
     }
+  }
+
+  #addFailedTerms(atMs: number): void {
+    if (this.#failedTerms !== null) this.#observer.add(atMs, this.#failedTerms);
+    this.#failedTerms = null;
   }
 
   /** A vote proves that its voter and its candidate run, even if the page has not heard from them since. */

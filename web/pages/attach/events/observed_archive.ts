@@ -44,7 +44,7 @@ export class ObservedArchive {
     return news.length > 0;
   }
 
-  #eventsOf(what: ObservedEvent): readonly Pick<ClusterEvent, "member" | "event">[] {
+  #eventsOf(what: ObservedEvent): readonly Pick<ClusterEvent, "member" | "event" | "leaderlessMs">[] {
     const idOf = (name: string) => this.former.find((one) => one.name === name)?.id ?? name as MemberId;
     const nameOf = (id: MemberId) => this.former.find((one) => one.id === id)?.name ?? id;
     if (what.kind === "links") {
@@ -55,7 +55,9 @@ export class ObservedArchive {
     }
     if (what.kind === "leads") {
       const member = idOf(what.name);
-      return [{ member, event: { kind: "role", role: "leader", term: what.term, leader: member } }];
+      const { term, leaderlessMs } = what;
+      const event = { kind: "role", role: "leader", term, leader: member } as const;
+      return [{ member, event, ...(leaderlessMs !== undefined && { leaderlessMs }) }];
     }
     if (what.kind === "discarded") {
       return [{
@@ -74,7 +76,7 @@ export class ObservedArchive {
     const verb = what.kind === "added" && what.isLearner ? "addedLearner" : what.kind;
     return [{
       member: null,
-      event: { kind: "operator", verb, names: "name" in what ? [what.name, ...more] : [] },
+      event: { kind: "operator", verb, names: "name" in what ? [what.name, ...more] : more },
     }];
   }
 }

@@ -12,7 +12,14 @@ export type ObservedEvent =
    * "leads" has won an election, which a vote or an earlier term's leader proves. "found" was the leader before the
    * page could tell, and "stillLeads" is the same leader in the same term, after a time without reports.
    */
-  | { readonly kind: "leads" | "found" | "stillLeads"; readonly name: string; readonly term: number }
+  | {
+    readonly kind: "leads" | "found" | "stillLeads";
+    readonly name: string;
+    readonly term: number;
+    readonly leaderlessMs?: number;
+  }
+  /** Terms keep passing without a leader. `words` are the first, the last, and the milliseconds since the first. */
+  | { readonly kind: "failedTerms"; readonly words: readonly string[] }
   /** A request of this page. `words` are what was asked, then the value that was read or the error. */
   | {
     readonly kind: "wrote" | "writeFailed" | "read" | "readFailed" | "deleted" | "deleteFailed";
@@ -125,7 +132,7 @@ export class EventObserver {
     this.#add(atMs, what);
   }
 
-  takeLeader(after: Reading, nowMs: number): void {
+  takeLeader(after: Reading, nowMs: number, leaderlessMs?: number): void {
     if (this.#nodes === null || (this.#led !== null && !this.changesLeader(after))) return;
     this.#led = after;
     const { leader, nodes } = after;
@@ -137,7 +144,12 @@ export class EventObserver {
       ? "leads"
       : "stillLeads";
     this.#ledTerm = Math.max(seen ?? 0, term);
-    this.#add(nowMs, { kind, name: nodeNameOf(nodes, leader.id), term });
+    this.#add(nowMs, {
+      kind,
+      name: nodeNameOf(nodes, leader.id),
+      term,
+      ...(leaderlessMs !== undefined && { leaderlessMs }),
+    });
   }
 
   #addMemberEvents(before: readonly AttachedNode[], after: readonly AttachedNode[], nowMs: number): void {

@@ -33,6 +33,7 @@ export function attachedFrame(
         why: null,
         view,
         viewAtMs: 0,
+        keptEntries: attachment.keptEntries.of(node.key),
         report: withKnownCause(
           reportOf(node, { watch, aligned: attachment.reports.get(node.key) }, { nowMs, text }),
           causeOf(node, attachment, text),
@@ -70,6 +71,10 @@ function viewOf(node: AttachedNode, attachment: Attachment): MemberView | null {
     };
   }
   const { role, term, commit, applied, firstIndex, lastIndex, durableIndex, timer, log, heard } = report;
+  // An election takes only milliseconds, so its votes stay visible for a few seconds. A pre-candidate has left it.
+  const votes = role === "preCandidate"
+    ? report.votes
+    : attachment.ballots.filter((ballot) => ballot.candidate === report.id && ballot.term === term);
   return {
     ...unknown,
     role,
@@ -84,9 +89,7 @@ function viewOf(node: AttachedNode, attachment: Attachment): MemberView | null {
     // Only a snapshot lets a member drop the start of its log.
     snapshotIndex: report.snapshotIndex ?? firstIndex - 1,
     ...(report.setupIndex !== undefined && { setupIndex: report.setupIndex }),
-    // An election takes only milliseconds, so its votes stay visible for a few seconds.
-    votes: attachment.ballots.filter((ballot) => ballot.candidate === report.id && ballot.term === term)
-      .map(({ voter, granted }) => ({ voter: voter as MemberId, granted })),
+    votes: votes.map(({ voter, granted }) => ({ voter: voter as MemberId, granted })),
     progress: heard.map(({ peer, ticksAgo }) => ({
       peer: peer as MemberId,
       heardTicksAgo: ticksAgo,

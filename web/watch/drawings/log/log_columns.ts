@@ -9,7 +9,7 @@ import type { LogIndex } from "#core/base/ids.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import type { LogComparison } from "#core/cluster/frame/log_comparison.ts";
 import { leaderOf } from "#core/cluster/frame/reading.ts";
-import { cellAt, firstReportedIndex, type ReportedLog } from "#core/cluster/frame/reported_log.ts";
+import { cellAt, cellsIn, firstReportedIndex, type ReportedLog } from "#core/cluster/frame/reported_log.ts";
 
 export interface Column {
   readonly first: LogIndex;
@@ -110,7 +110,6 @@ function isMessageBehind({ id }: ReportedLog, frame: ClusterFrame): boolean {
  * at the end that is nearer to `readIndex`, so pressing the rest of it again turns the page.
  */
 export function unfolded(fold: Column, logs: readonly ReportedLog[], readIndex: LogIndex): LogIndex[] {
-  const reported = new Set(logs.flatMap(({ cells }) => cells.map(({ index }) => index)));
-  const inside = [...reported].filter((index) => fold.first <= index && index <= fold.last);
+  const inside = [...new Set(logs.flatMap((log) => cellsIn(log, fold).map(({ index }) => index)))];
   return inside.sort((a, b) => readIndex < fold.first ? a - b : b - a);
 }

@@ -48,6 +48,7 @@ const note = $derived.by(() => {
   {#if step}<h2 class="caption phrases break-anywhere" data-step>
       <RichText rich={step} />
     </h2>
+    {#if storm}<p class="second phrases text-md sub"><RichText rich={storm.lines[0]!} /></p>{/if}
   {:else}
     <h2 class="caption phrases break-anywhere" tabindex="-1">
       {#each lines as line, at (at)}<span><RichText rich={line} />{" "}</span>{/each}

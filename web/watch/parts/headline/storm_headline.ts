@@ -18,7 +18,7 @@ export function stormHeadline(
   words: AccountWords,
 ): { readonly lines: readonly Rich[]; readonly detail: Rich } | null {
   const storm = stormAt(storms, pastMs ?? Infinity);
-  if (storm === null || frame.reported || !REPLACED.includes(situationOf(frame).kind)) return null;
+  if (storm === null || !REPLACED.includes(situationOf(frame).kind)) return null;
   const [sentence, detail] = words.stormHeadline(storm);
   return { lines: [[sentence]], detail: [detail] };
 }

@@ -2,7 +2,7 @@
 
 import type { LogIndex } from "#core/base/ids.ts";
 import { compareLogs } from "#core/cluster/frame/log_comparison.ts";
-import { cellAt, firstReportedIndex } from "#core/cluster/frame/reported_log.ts";
+import { cellAt, cellsIn } from "#core/cluster/frame/reported_log.ts";
 import type { LogCell } from "#core/member/view/view.ts";
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import type { Session } from "#web/watch/state/session.ts";
@@ -82,10 +82,8 @@ export class LogPicture {
   }
 
   /** Only reported entries can be followed or unfolded. */
-  canPress({ first, last }: Column): boolean {
-    return this.comparison.logs.some((log) =>
-      Math.max(first, firstReportedIndex(log)) <= Math.min(last, log.lastIndex)
-    );
+  canPress(column: Column): boolean {
+    return this.comparison.logs.some((log) => cellsIn(log, column).length > 0);
   }
 
   /** Opens a fold, or follows an entry: the given copy, or else that of the most up-to-date log. */

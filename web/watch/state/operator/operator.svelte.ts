@@ -8,7 +8,7 @@ import type { ClusterCommand, FrameFate } from "#core/cluster/actions/actions.ts
 import type { ClusterFrame, Flight } from "#core/cluster/frame/frame.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { FirstDisks } from "#workers/browser/cluster.ts";
-import { demandMember, isUp, leaderOf, timingOf } from "#core/cluster/frame/reading.ts";
+import { demandMember, leaderOf } from "#core/cluster/frame/reading.ts";
 import type { Player } from "../player/player.svelte.ts";
 import { droppedFrom, lastActionIn } from "#workers/browser/event_log.ts";
 import { takeBack } from "./undo.ts";
@@ -20,6 +20,7 @@ import type { Presses } from "../player/presses.ts";
 import type { Clients } from "../clients/clients.svelte.ts";
 import type { Panels } from "../panels.svelte.ts";
 import type { OwnCluster } from "../own_cluster/own_cluster.svelte.ts";
+import { alignedTimers, spreadTimers } from "./timers.ts";
 
 interface Deps {
   readonly page: Page;
@@ -171,19 +172,8 @@ export class Operator {
    * after the other. Each member keeps its setting until its role or term changes.
    */
   async setTimers(how: "align" | "spread"): Promise<void> {
-    const newest = this.#player.frame;
-    const { electionTicks } = timingOf(newest);
-    const waiting = newest.members.filter((member) => isUp(member) && member.view!.role === "follower");
-    // With a leader, its heartbeats reset every timer at once, so all timers start together. Without one,
-    // each timer is at a different point.
-    const hasLeader = leaderOf(newest) !== null;
-    await this.act(...waiting.map(({ id, view }, place): ClusterCommand => {
-      const timeoutTicks = how === "align"
-        ? Math.round(1.5 * electionTicks)
-        : electionTicks + Math.round((place * (electionTicks - 1)) / Math.max(waiting.length - 1, 1));
-      const deadlineTicks = timeoutTicks + (hasLeader ? 0 : view!.timer.elapsedTicks);
-      return { kind: "pin", member: id, deadlineTicks, gesture: how };
-    }));
+    const { frame } = this.#player;
+    await this.act(...how === "align" ? alignedTimers(frame) : spreadTimers(frame));
   }
 
   /** @throws Error that lists the existing names. */
