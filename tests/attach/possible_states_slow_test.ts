@@ -139,8 +139,8 @@ for (const [at, [name, isTraced]] of Object.entries(CLUSTERS).entries()) {
   });
 }
 
-async function attached(page, url, { seed, isTraced }) {
-  const random = new Prng(seed), cluster = new SimulatedMembers(page, { random, isTraced });
+async function attached(page, url, { seed, isTraced, rules = "etcd" }) {
+  const random = new Prng(seed), cluster = new SimulatedMembers(page, { random, isTraced, rules });
   const { run, members } = cluster, { document } = page.tab.window;
   await connect(page, url, members.map(({ endpoint }) => endpoint));
   await cluster.pass(2_000);
@@ -246,4 +246,21 @@ pageWalk("a leader that the page had long lost gives no time without one", 1, as
   await cluster.pass(8_000);
 
   assert.match(lines(), /was elected in term 3\./);
+});
+
+pageWalk("a member that raises its term alone is no time without a leader", 1, async ({ page, url }) => {
+  const isTraced = [false, false, false];
+  const { cluster, run, followers: [alone, other], lines } = await attached(page, url, {
+    seed: 1,
+    isTraced,
+    rules: "textbook",
+  });
+  run.act({ kind: "partition", groups: [[alone.id], [other.id, cluster.leader.id]] });
+  await cluster.pass(9_000);
+
+  run.act({ kind: "heal" });
+  await cluster.pass(6_000);
+
+  assert.match(lines(), /was elected in term \d+(\.|, after about [0-3]\.\d s)/);
+  assert.doesNotMatch(lines(), /Elections/);
 });

@@ -17,11 +17,11 @@ export class SimulatedMembers {
   #deliveries = [];
 
   /** @param isTraced for each member, whether it has a trace. etcd has none. */
-  constructor(page, { random, isTraced }) {
+  constructor(page, { random, isTraced, rules = "etcd" }) {
     const plan = {
       size: isTraced.length,
       seed: random.below(1e6),
-      rules: "etcd",
+      rules,
       profile: "etcd",
       behaviour: BEHAVIOUR,
     };

@@ -7,8 +7,8 @@ import type { Round, VoteTraffic } from "./vote_traffic.ts";
 export interface FailedCampaign {
   readonly round: Round;
   readonly election: Election;
-  /** How long the candidate waited or, if another member ended its campaign, the longest that it would have. */
-  readonly timeoutMs: number | null;
+  /** How long the candidate waited; null if another member ended its campaign first. */
+  readonly waitedMs: number | null;
 }
 
 /** Voters that could not have answered over any link, however fast and reliable. */
@@ -58,10 +58,13 @@ function isLost({ requests, replies }: Round, voter: MemberId): boolean {
 
 /** Null unless too few voters could answer in time, even if all of them had said yes. */
 function lateness(failed: FailedCampaign, traffic: VoteTraffic): ElectionFailure | null {
-  const { round, election: { tally }, timeoutMs } = failed;
+  const { round, election: { tally }, waitedMs } = failed;
+  const patienceMs = waitedMs ?? round.timeoutMs;
   const roundTripsMs = askedIn(failed).map(({ member }) => traffic.roundTripMs(round, member) ?? 0);
   const roundTripMs = roundTripsMs.sort((a, b) => a - b)[tally.needed! - 2];
-  if (roundTripMs === undefined || timeoutMs === null || roundTripMs <= timeoutMs) return null;
+  if (roundTripMs === undefined || patienceMs === null || roundTripMs <= patienceMs) return null;
+  // A slow disk or a busy browser prolongs the wait, but not the timeout.
+  const timeoutMs = Math.min(patienceMs, round.timeoutMs ?? Infinity);
   return { kind: "late", roundTripMs: Math.round(roundTripMs), timeoutMs };
 }
 

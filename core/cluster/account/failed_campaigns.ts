@@ -33,9 +33,14 @@ export class FailedCampaigns {
   add(election: Election, isTermOpen: boolean): void {
     const { member, term, isPreVote } = election;
     this.#count += 1;
-    this.#firstTerm = Math.min(this.#firstTerm, term);
-    this.#lastTerm = Math.max(this.#lastTerm, term);
-    this.#isPreVote &&= isPreVote;
+    // A pre-vote is for a term that may never begin, so its term is named only if there is no other.
+    if (this.#isPreVote && !isPreVote) {
+      [this.#firstTerm, this.#lastTerm, this.#isPreVote] = [term, term, false];
+    }
+    if (this.#isPreVote === isPreVote) {
+      this.#firstTerm = Math.min(this.#firstTerm, term);
+      this.#lastTerm = Math.max(this.#lastTerm, term);
+    }
     this.#latest = election;
     if (isTermOpen) return;
     if (!isPreVote) this.#closedTerms.add(term);

@@ -15,6 +15,9 @@ export interface Silence {
   readonly peers?: readonly MemberId[];
 }
 
+/** Why a leader went. Only a silence makes a storm: a request, or a fault, explains itself. */
+export type Downfall = Silence | "unknown" | "explained";
+
 export interface Reign {
   readonly member: MemberId;
   readonly term: Term;

@@ -9,7 +9,7 @@ import { FailedCampaigns } from "./failed_campaigns.ts";
 import type { KnownCluster } from "./known_cluster.ts";
 import type { Ledger, LineRef } from "./ledger.ts";
 import type { Election, FailedElections, Outcome, ReplacedLeaders, Storm } from "./lines.ts";
-import { Replacements, type Silence } from "./replacements.ts";
+import { type Downfall, Replacements } from "./replacements.ts";
 import { VoteTraffic } from "./vote_traffic.ts";
 
 export type StormCause = Pick<FailedElections, "kind" | "cause"> | Pick<ReplacedLeaders, "kind" | "cause">;
@@ -19,6 +19,8 @@ export interface StormChange {
   /** Null: it has ended. */
   readonly storm: StormCause | null;
 }
+
+type StepDown = Extract<Outcome, { readonly kind: "stepDown" }>;
 
 /** A run of failures, and its line once it has one. */
 interface Spell {
@@ -47,8 +49,8 @@ export class Storms {
   #failures = new FailedCampaigns();
   #failing: Spell | null = null;
   #replacing: Spell | null = null;
-  /** The first campaign for a later term than the leader's. Without a silence, it was asked for. */
-  #challenge: { readonly term: Term; readonly silence: Silence | null } | null = null;
+  /** The first campaign for a later term than the leader's. */
+  #challenge: { readonly term: Term; readonly downfall: Downfall } | null = null;
   /** While leaders keep being replaced, only the present one has a line. */
   #winnerLine: LineRef | null = null;
   #leaderChangedAtMs = 0;
@@ -95,8 +97,8 @@ export class Storms {
     const ledTerm = this.#replacements.reign?.term ?? Infinity;
     if (isPreVote || term <= ledTerm || (this.#challenge?.term ?? 0) > ledTerm) return;
     const toMs = timer.expiredAtMs;
-    const silence = cause.kind === "timer" ? { member, fromMs: toMs - cause.waitedMs, toMs } : null;
-    this.#challenge = { term, silence };
+    const downfall = cause.kind === "timer" ? { member, fromMs: toMs - cause.waitedMs, toMs } : "explained";
+    this.#challenge = { term, downfall };
   }
 
   fail(
@@ -105,16 +107,16 @@ export class Storms {
     { hasTimedOut, isTermOpen }: { readonly hasTimedOut: boolean; readonly isTermOpen: boolean },
   ): void {
     const round = this.#traffic.findLast(({ member }) => member === election.member);
-    const timeoutMs = round && hasTimedOut
-      ? Math.round(this.#ledger.nowMs - round.startMs)
-      : round?.timeoutMs;
+    const waitedMs = round && hasTimedOut ? Math.round(this.#ledger.nowMs - round.startMs) : null;
     this.#failures.add(election, isTermOpen);
-    this.#failures.judge(round ? { round, election, timeoutMs: timeoutMs ?? null } : null, this.#traffic);
+    this.#failures.judge(round ? { round, election, waitedMs } : null, this.#traffic);
     this.#failing = this.#spellFrom(fromMs, this.#failing);
     if (this.#failures.attemptCount < STORM_COUNT_MIN) return;
+    // The elections between two short-lived leaders are part of that storm.
+    if (isShown(this.#replacing)) return;
     const { summary } = this.#failures;
-    if (!isShown(this.#replacing)) this.#show(this.#failing, summary);
-    if (!isShown(this.#replacing) || summary.cause !== null) this.#publish(summary);
+    this.#show(this.#failing, summary);
+    this.#publish(summary);
   }
 
   /** A real cluster has passed these terms without a leader. It reports no more than that. */
@@ -147,18 +149,9 @@ export class Storms {
   }
 
   /** Writes the line of a leader that has stepped down. */
-  stepDown(outcome: Extract<Outcome, { kind: "stepDown" }>): void {
-    const { member, term, why } = outcome;
-    this.#replacements.noteStepDown(term);
-    if (this.#replacements.reign?.term === term) {
-      if (why.kind === "higherTerm") this.#replace(this.#challengeSince(term));
-      else if (why.kind === "unknown") this.#replace(undefined);
-      else {
-        const silent = why.tally.parts.filter(({ kind }) => kind === "unanswered" || kind === "lossy");
-        const toMs = this.#ledger.nowMs, peers = silent.map((part) => part.member);
-        this.#replace(peers.length > 0 ? { member, fromMs: toMs - why.withinMs, toMs, peers } : undefined);
-      }
-    }
+  stepDown(outcome: StepDown): void {
+    this.#replacements.noteStepDown(outcome.term);
+    if (this.#replacements.reign?.term === outcome.term) this.#replace(this.#downfallIn(outcome));
     this.#finish(this.#ledger.newLine(), outcome);
   }
 
@@ -182,21 +175,26 @@ export class Storms {
     this.#replacing?.lineIds.push(line.id);
   }
 
-  /** @returns null if no such campaign is known, and undefined if it was asked for. */
-  #challengeSince(term: Term): Silence | null | undefined {
-    const challenge = this.#challenge;
-    if (challenge !== null && challenge.term > term) return challenge.silence ?? undefined;
-    return null;
+  #downfallIn({ member, term, why }: StepDown): Downfall {
+    if (why.kind === "higherTerm") return this.#challengeSince(term);
+    if (why.kind === "unknown") return "explained";
+    const silent = why.tally.parts.filter(({ kind }) => kind === "unanswered" || kind === "lossy");
+    if (silent.length === 0) return "explained";
+    const toMs = this.#ledger.nowMs;
+    return { member, fromMs: toMs - why.withinMs, toMs, peers: silent.map((part) => part.member) };
   }
 
-  /** @param silence undefined if the leader had another reason to go. */
-  #replace(silence: Silence | null | undefined): void {
-    if (silence === undefined) {
+  #challengeSince(term: Term): Downfall {
+    return this.#challenge !== null && this.#challenge.term > term ? this.#challenge.downfall : "unknown";
+  }
+
+  #replace(downfall: Downfall): void {
+    if (downfall === "explained") {
       this.#replacements.reign = null;
       this.#endReplacing();
       return this.#publish(null);
     }
-    this.#replacements.end(silence);
+    this.#replacements.end(downfall === "unknown" ? null : downfall);
     this.#leaderChangedAtMs = this.#ledger.nowMs;
     this.#replacing ??= this.#spellFrom(this.#ledger.nowMs, null);
     if (this.#replacements.count < STORM_COUNT_MIN) return;

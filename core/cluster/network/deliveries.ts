@@ -46,8 +46,8 @@ const LOSS_GAP_MS = 20;
 
 export class DeliveryLog {
   #votes: DeliveryNote[] = [];
-  /** For each link, term and fate. Of those that arrived, only the first and the last are kept. */
-  readonly #heartbeats = new Map<string, Delivery[]>();
+  /** A list for each link, term and fate. Of those that arrived, only the first and the last are kept. */
+  #heartbeats: Delivery[][] = [];
 
   /** @param notes those that another log has not handed out yet. */
   constructor(notes: readonly DeliveryNote[] = []) {
@@ -55,7 +55,7 @@ export class DeliveryLog {
   }
 
   get notes(): readonly DeliveryNote[] {
-    return [...this.#votes, ...[...this.#heartbeats.values()].flat()].sort((a, b) => a.atMs - b.atMs);
+    return [...this.#votes, ...this.#heartbeats.flat()].sort((a, b) => a.atMs - b.atMs);
   }
 
   /** Call this before the receiver's events of that step, unless it ignores the sender as a removed member. */
@@ -69,10 +69,10 @@ export class DeliveryLog {
 
   /** Hands out the notes so far, if this event is part of an election. */
   takeFor({ kind }: TraceEvent): { readonly deliveries: readonly DeliveryNote[] } | undefined {
-    if (!CARRIERS.has(kind) || this.#votes.length + this.#heartbeats.size === 0) return undefined;
+    if (!CARRIERS.has(kind) || this.#votes.length + this.#heartbeats.length === 0) return undefined;
     const deliveries = this.notes;
     this.#votes = [];
-    this.#heartbeats.clear();
+    this.#heartbeats = [];
     return { deliveries };
   }
 
@@ -88,12 +88,15 @@ export class DeliveryLog {
       if (this.#votes.push(note) > VOTE_COUNT_MAX) this.#votes.shift();
       return;
     }
-    const key = `${note.from} ${note.to} ${note.term} ${note.what} ${note.kind}`;
-    const kept = this.#heartbeats.get(key);
-    if (kept === undefined) this.#heartbeats.set(key, [note]);
+    const kept = this.#heartbeats.find((list) => isAlike(list[0]!, note));
+    if (kept === undefined) this.#heartbeats.push([note]);
     else if (note.kind === "arrived") kept[1] = note;
     else if (note.atMs >= kept.at(-1)!.atMs + LOSS_GAP_MS && kept.push(note) > LOSS_COUNT_MAX) kept.shift();
   }
+}
+
+function isAlike(a: Delivery, b: Delivery): boolean {
+  return a.from === b.from && a.to === b.to && a.term === b.term && a.what === b.what && a.kind === b.kind;
 }
 
 /** Whether it is a request for a vote or a pre-vote, or the reply to one. */

@@ -308,7 +308,7 @@ export class Attachment {
       cuts: this.control?.status?.cuts,
       polledAtMs: Math.min(...polled.map(({ polledAtMs }) => polledAtMs)),
       awaitsVotes: this.#awaitsVotes(),
-      term: Math.max(0, ...this.#answering.map(({ status }) => status!.term)),
+      statuses: this.#answering.map(({ status }) => status!),
       lagMs: this.#answering.every(({ trace }) => trace !== null) ? TRACE_INTERVAL_MS : POLL_INTERVAL_MS,
       lastHeardMs: (id) => this.own.find(({ status }) => status?.header.memberId === id)?.heardAtMs ?? 0,
     }, Date.now());

@@ -64,7 +64,9 @@ function speaker(): readonly string[] {
   const { lines } = storm ?? headlineOf(display.frame, page.text);
   const headline = lines.map(plain).join(" ");
   // The account names each new leader, but not what the sides of a partition can do.
-  const addsToAccount = lines.length > 1 || (display.isReal && display.leader === null);
+  // In the past, a storm's line comes only at its end.
+  const isPastStorm = storm !== null && display.moment.pastMs !== null;
+  const addsToAccount = lines.length > 1 || isPastStorm || (display.isReal && display.leader === null);
   const isNew = addsToAccount && news.isUnsaid(headline);
   return isNew || needsSummary ? [...told, headline] : told;
 }

@@ -129,6 +129,32 @@ Deno.test("leaders that keep being replaced share one line, until one lasts", ()
   assert.equal(headline(), null);
 });
 
+Deno.test("heartbeats that all arrive, but late, are not called lost", () => {
+  const headlineUnder = (rules: "etcd" | "textbook") => {
+    const { pass, setLinks, headline, crashLeader } = started({ rules, size: 5 });
+    setLinks({ delayMs: 100 });
+    crashLeader();
+    for (let count = 0; count < 300 && !/No leader lasts:/.test(headline() ?? ""); count++) pass(100);
+    return headline()!;
+  };
+
+  assert.match(
+    headlineUnder("textbook"),
+    /arrive too late\. A follower waited \d+ ms for a heartbeat, and the next came after 2\d\d ms/,
+  );
+  assert.match(headlineUnder("etcd"), /arrive too late\. A leader waited 180 ms for a quorum’s replies/);
+});
+
+Deno.test("a network that only just elects a leader fills no list, however often its storms alternate", () => {
+  const { builder, pass, setLinks, lines } = started({ seed: 3 }, 2_000);
+
+  setLinks({ delayMs: 130 });
+  pass(20_000);
+
+  assert(lines().length <= 10);
+  assert.equal(builder.account.droppedCount, 0);
+});
+
 Deno.test("a storm of leaders ends by itself once one has lasted", () => {
   const { run, builder, pass, setLinks, lines, headline } = started({ rules: "textbook" });
   setLinks({ lossPerMille: 500 });
@@ -212,7 +238,8 @@ Deno.test("a branch states the same times as the run that it left", () => {
   const { run, builder, pass, setLinks, crashLeader } = started({ size: 5 });
   setLinks({ delayMs: 200 });
   crashLeader();
-  pass(700);
+  // No event has reported the last heartbeats yet.
+  pass(50);
   const branch = run.branch();
 
   pass(2_000);

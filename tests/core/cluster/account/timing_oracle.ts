@@ -116,13 +116,15 @@ export class TimingOracle {
   }
 
   /** The cause must hold for at least half of the rounds, and its figures for one. */
-  #votes(cause: ElectionFailure, rounds: readonly Round[]): void {
+  #votes(cause: ElectionFailure, ended: readonly Round[]): void {
     const wire = this.#wire, { sim } = wire.run;
     const othersNeeded = Math.floor(sim.ids.length / 2);
     const askedIn = ({ requests }: Round) =>
       requests.filter(({ from, to }) =>
         sim.member(to).state === "running" && !sim.network.isCut(from, to) && !sim.network.isCut(to, from)
       );
+    // Campaigns without a quorum have a line of their own.
+    const rounds = ended.filter((round) => askedIn(round).length >= othersNeeded);
     const assertMost = (holds: (round: Round) => boolean) => {
       const count = rounds.filter(holds).length;
       assert(2 * count >= rounds.length, `${cause.kind} holds for ${count} of ${rounds.length} rounds`);
@@ -153,11 +155,11 @@ export class TimingOracle {
         const crossing = (round: Round) =>
           wire.rounds.filter((rival) =>
             rival.term === round.term && rival.kind === "vote" && rival.member !== round.member &&
-            Math.abs(rival.atMs - round.atMs) <= this.#delayMs(round.member, rival.member) + JITTER_MS
+            Math.abs(rival.atMs - round.atMs) <= this.#firstDelayMs(round, rival) + JITTER_MS
           );
         assertMost((round) => crossing(round).length > 0);
         const hasFigures = (round: Round, rival: Round) =>
-          Math.abs(this.#delayMs(round.member, rival.member) - cause.delayMs) <= JITTER_MS &&
+          Math.abs(this.#firstDelayMs(round, rival) - cause.delayMs) <= JITTER_MS &&
           Math.abs(Math.abs(this.#expiryOf(round) - this.#expiryOf(rival)) - cause.apartMs) <= 2 * DISK_MS;
         return assert(rounds.some((round) => crossing(round).some((rival) => hasFigures(round, rival))));
       }
@@ -187,6 +189,11 @@ export class TimingOracle {
     return before?.kind === "preVote" && before.term === round.term ? before.atMs : round.atMs;
   }
 
+  /** From the earlier of two rivals to the later. */
+  #firstDelayMs(a: Round, b: Round): number {
+    return a.atMs <= b.atMs ? this.#delayMs(a.member, b.member) : this.#delayMs(b.member, a.member);
+  }
+
   #delayMs(from: MemberId, to: MemberId): number {
     const last = this.#wire.sent.findLast((one) =>
       one.from === from && one.to === to && one.arrivedAtMs !== null
@@ -213,6 +220,11 @@ export class TimingOracle {
       if (kind === "lost") {
         return lost.some((one) => one.sentAtMs > fromMs - 2 * this.#delayMs(one.from, one.to) - JITTER_MS);
       }
+      const dueMs = (one: Sent) => one.sentAtMs + this.#delayMs(one.from, one.to);
+      const wasDue = (one: Sent) =>
+        isAboutIt(one) && fromMs + JITTER_MS < dueMs(one) && dueMs(one) < atMs - JITTER_MS;
+      // A leader that the test has cut off keeps sending, long after it was replaced.
+      if (!isReply && lost.some((one) => wasDue(one) && !this.faults.has(one.term))) return false;
       return tookMs === null || own.some((one) => isAboutIt(one) && one.arrivedAtMs === fromMs + tookMs);
     };
     assert(waits.some(fits), `no member waited ${waitedMs} ms for ${kind} heartbeats`);

@@ -13,7 +13,7 @@ import { AccountedRun, put } from "./random_run.ts";
 import { TimingOracle } from "./timing_oracle.ts";
 import { Wire } from "./wire.ts";
 
-const SEED_COUNT = Number(Deno.env.get("FLOTILLA_ACCOUNT_SEEDS") ?? 60);
+const SEED_COUNT = Number(Deno.env.get("FLOTILLA_ACCOUNT_SEEDS") ?? 70);
 const CLOCK = { virtualOriginMs: 0, realOriginMs: 0, scale: 1, paused: true, pausedBecause: null };
 const CLAIMS = [
   ...["late", "lost", "together", "behind", "mixed"].map((kind) => `votes ${kind}`),
@@ -114,6 +114,19 @@ function unevenLinks(scene: Scene): void {
   links(scene, () => ({ delayMs: prng.pick([0, 60, 150, 400]), lossPerMille: prng.pick([0, 0, 100, 500]) }));
 }
 
+function slowFollower({ run, leader, act }: Scene): void {
+  const slow = run.sim.ids.find((id) => id !== leader)!;
+  const settings = { delayMsMin: 409, delayMsMax: 415 };
+  for (const other of run.sim.ids.filter((id) => id !== slow)) {
+    act([{ kind: "link", from: slow, to: other, settings }, {
+      kind: "link",
+      from: other,
+      to: slow,
+      settings,
+    }]);
+  }
+}
+
 function equalTimeouts(scene: Scene): void {
   slowLinks(scene, 40);
 }
@@ -156,6 +169,7 @@ const TROUBLES: readonly ((scene: Scene) => void)[] = [
   fastClock,
   slowLinks,
   lossyLinks,
+  slowFollower,
 ];
 
 function explained(where: string, check: () => void): void {

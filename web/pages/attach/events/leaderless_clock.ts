@@ -5,12 +5,12 @@ import type { MemberId } from "#core/base/ids.ts";
 import { STORM_COUNT_MIN } from "#core/cluster/account/storms.ts";
 import { linkState } from "#core/cluster/network/links.ts";
 import { countVoters, type Leadership } from "../connection/attached_nodes.ts";
-import type { HexId } from "../connection/responses.ts";
+import type { HexId, Status } from "../connection/responses.ts";
 import type { ObservedEvent, Reading } from "./observed_events.ts";
 
 export interface TimedReading extends Reading {
-  /** The highest term of the members that respond. */
-  readonly term: number;
+  /** Of the members that respond. */
+  readonly statuses: readonly Pick<Status, "leader" | "term" | "isLearner">[];
   /** The members report this often. */
   readonly lagMs: number;
   lastHeardMs(id: HexId): number;
@@ -41,7 +41,8 @@ export class LeaderlessClock {
   #terms: { readonly first: number; readonly newest: number; readonly sinceMs: number } | null = null;
 
   /** @returns news of a run of terms without a leader. */
-  take(reading: TimedReading, nowMs: number): ObservedEvent | null {
+  take(polled: TimedReading, nowMs: number): ObservedEvent | null {
+    const reading = { ...polled, leader: polled.leader ?? leaderOfQuorum(polled) };
     const { leader, nodes } = reading;
     if (!nodes.some(({ state }) => state === "answers")) return null;
     const wasBlind = nowMs - this.#heardAtMs > BLIND_MS_MAX;
@@ -89,7 +90,8 @@ export class LeaderlessClock {
     }
   }
 
-  #countTerms({ leader, term }: TimedReading, nowMs: number): ObservedEvent | null {
+  #countTerms({ leader, statuses }: TimedReading, nowMs: number): ObservedEvent | null {
+    const term = Math.max(...statuses.map((status) => status.term));
     if (leader !== null) this.#terms = null;
     const isNew = term > (this.#terms?.newest ?? this.#vacancy?.former.term ?? 0);
     if (leader !== null || !isNew) return null;
@@ -99,6 +101,16 @@ export class LeaderlessClock {
     if (term - first < STORM_COUNT_MIN) return null;
     return { kind: "failedTerms", words: [first, term - 1, nowMs - sinceMs].map(String) };
   }
+}
+
+/** Without PreVote, a member that is cut off raises its term, while the others keep their leader. */
+function leaderOfQuorum({ nodes, statuses }: TimedReading): Leadership | null {
+  const voters = statuses.filter(({ isLearner }) => !isLearner);
+  const named = voters.find(({ leader, term }) =>
+    leader !== null &&
+    voters.filter((one) => one.leader === leader && one.term === term).length >= countVoters(nodes).needed
+  );
+  return named ? { id: named.leader!, term: named.term } : null;
 }
 
 /** Cuts name their members. */

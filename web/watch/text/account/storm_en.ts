@@ -87,7 +87,7 @@ function whyFailed({ count, cause, failures, latest }: FailedElections, n: Names
   return [
     `${count} campaigns failed${shares.length > 0 ? `: ${list(shares)}` : ""}.`,
     cause ? `${figures(cause)} ${LESSONS[cause.kind]}` : "The votes show no cause that most of them share.",
-    `The latest was ${n.one(latest.member)}’s, for term ${latest.term}:`,
+    `The latest campaign was ${n.one(latest.member)}’s, for term ${latest.term}:`,
   ];
 }
 
