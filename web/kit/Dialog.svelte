@@ -3,6 +3,7 @@
 import type { Snippet } from "svelte";
 import Icon from "./Icon.svelte";
 import { addRegion } from "./announcer.ts";
+import { returnFocus } from "./focus_keeper.ts";
 
 let {
   title,
@@ -20,10 +21,10 @@ let {
 } = $props();
 
 function modal(dialog: HTMLDialogElement) {
-  const opener = document.activeElement as HTMLElement | null;
+  const opener = document.activeElement;
   addRegion(dialog);
   dialog.showModal();
-  return () => opener?.focus({ preventScroll: true });
+  return () => returnFocus(opener);
 }
 </script>
 

@@ -5,6 +5,7 @@ import { type Snippet, untrack } from "svelte";
 import type { HTMLAttributes } from "svelte/elements";
 import { innerHeight, innerWidth } from "svelte/reactivity/window";
 import { closedByEscape, closedByPressOutside } from "./escape.ts";
+import { returnFocus } from "./focus_keeper.ts";
 
 interface Props extends Omit<HTMLAttributes<HTMLDivElement>, "onclose"> {
   readonly label: string;
@@ -39,8 +40,7 @@ function holdFocus(node: HTMLElement): () => void {
   }
   return () => {
     const hasMovedOn = document.activeElement !== document.body && !node.contains(document.activeElement);
-    const canFocus = returnTo instanceof HTMLElement || returnTo instanceof SVGElement;
-    if (canFocus && !hasMovedOn) returnTo.focus({ preventScroll: true });
+    if (!hasMovedOn) returnFocus(returnTo);
   };
 }
 

@@ -1,12 +1,10 @@
 // Directs typed text to its field. Single letters act on the cluster, so a letter that is meant as text must
 // reach its field.
 
+import { TEXT_FIELDS, usesKeys } from "./input_mode.ts";
 import { isChord, shortcutKey } from "./shortcuts.ts";
 import type { Attachment } from "svelte/attachments";
-import { on } from "svelte/events";
 
-const TEXT_FIELDS =
-  "textarea, input:not([type=checkbox], [type=radio], [type=range], [type=file], [type=button], [type=submit])";
 /**
  * These elements keep the focus after keyboard use, because they need its keys, and lose it after mouse use.
  */
@@ -62,20 +60,6 @@ export function releaseFocus(event: Event): void {
 }
 
 /**
- * Like `releaseFocus`, for a list. Browsers mark a list as `:focus-visible` even after mouse use, so this notes
- * how it was opened.
- */
-export const releasesFocusAfterChoice: Attachment<HTMLSelectElement> = (list) => {
-  let isByPointer = false;
-  const stops = [
-    on(list, "pointerdown", () => isByPointer = true),
-    on(list, "keydown", () => isByPointer = false),
-    on(list, "change", () => isByPointer && list.blur()),
-  ];
-  return () => stops.forEach((stop) => stop());
-};
-
-/**
  * While an input method composes text, its keys must not also submit a line or close a dialog. Safari ends
  * the composition before the Enter that confirms it, and marks that key only by its code.
  */
@@ -86,19 +70,12 @@ export function keepImeKeys(event: KeyboardEvent): void {
   }
 }
 
-/** Assistive software imitates a click, but no pointer is over its target. */
-export function isPointerClick(event: MouseEvent): boolean {
-  const pressed = event.composedPath().find((one) => one instanceof Element && one.isConnected);
-  return event.detail > 0 && pressed instanceof Element && pressed.matches(":hover");
-}
-
 /** Whether the focus is still on the pressed element, and the mouse has put it there. */
 function isDoneByMouse(event: Event): boolean {
-  if (event instanceof MouseEvent && !isPointerClick(event)) return false;
+  if (usesKeys()) return false;
   const { activeElement } = document;
   const released = event.type === "change" ? RELEASED_AFTER_CHANGE : RELEASED;
   // The icon that was pressed may have been replaced by now: only the event's path still leads to the button.
   return activeElement !== null && event.composedPath().includes(activeElement) &&
-    activeElement.matches(released) &&
-    !activeElement.matches(":focus-visible");
+    activeElement.matches(released);
 }

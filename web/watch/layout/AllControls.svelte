@@ -13,6 +13,7 @@ let pressedIn: Scope | null = null;
 import { tick } from "svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { remember } from "#web/app/settings.svelte.ts";
+import { returnFocus } from "#web/kit/focus_keeper.ts";
 import { getSession } from "../state/session.ts";
 
 const page = getPage();
@@ -30,7 +31,7 @@ function toggle({ currentTarget: button }: { currentTarget: HTMLElement }): void
 }
 
 function keepFocus(button: HTMLElement): void {
-  if (pressedIn?.signal.aborted === false) queueMicrotask(() => button.focus());
+  if (pressedIn?.signal.aborted === false) queueMicrotask(() => returnFocus(button));
   pressedIn = null;
 }
 </script>

@@ -11,7 +11,7 @@ import Lazy from "#web/kit/Lazy.svelte";
 import StageLayers from "./StageLayers.svelte";
 import { afterIntro } from "./after_intro.svelte.ts";
 import Boundary from "#web/kit/Boundary.svelte";
-import { offerFocus } from "#web/kit/focus_keeper.ts";
+import { isFocusFree, moveFocus } from "#web/kit/focus_keeper.ts";
 
 let { lesson }: { readonly lesson?: Snippet } = $props();
 const page = getPage();
@@ -29,7 +29,7 @@ $effect(() => {
 /** The intro's buttons are gone, and the focus with them. */
 function focusHeadline(): void {
   const headline = document.querySelector<HTMLElement>("[data-headline] h2");
-  if (headline !== null) offerFocus(headline);
+  if (headline !== null && isFocusFree()) moveFocus(headline);
 }
 </script>
 

@@ -8,7 +8,7 @@ import { KEY } from "#core/teaching/lessons/moves/turn_based_cluster.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { RowLayout } from "../picture/row_layout.ts";
 import type { MoveStrings } from "./en.ts";
-import { offerFocus } from "#web/kit/focus_keeper.ts";
+import { isFocusFree, moveFocus } from "#web/kit/focus_keeper.ts";
 
 interface Props {
   readonly attempt: AttemptState;
@@ -39,7 +39,7 @@ function regainsFocus(buttons: HTMLElement): void {
   const latestMove = turns.findLast(isMove);
   const memberButton = buttons.querySelector<HTMLElement>(`[data-server="${latestMove?.target}"] button`);
   const focusTarget = memberButton ?? buttons.querySelector("button");
-  if (focusTarget !== null) offerFocus(focusTarget);
+  if (focusTarget !== null && isFocusFree()) moveFocus(focusTarget);
 }
 </script>
 

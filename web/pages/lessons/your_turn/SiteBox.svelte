@@ -8,7 +8,7 @@ import { tick } from "svelte";
 import MemberFace from "../picture/MemberFace.svelte";
 import type { BriefPlay } from "./brief_play.svelte.ts";
 import type { YourTurnStrings } from "./en.ts";
-import { offerFocus } from "#web/kit/focus_keeper.ts";
+import { isFocusFree, moveFocus } from "#web/kit/focus_keeper.ts";
 
 interface Props {
   readonly brief: Brief;
@@ -64,7 +64,7 @@ async function change(by: 1 | -1): Promise<void> {
   await tick();
   // The pressed button is gone if it was the site's last member, or its last free machine.
   const lastButton = [...box!.querySelectorAll("button")].at(-1);
-  if (lastButton) offerFocus(lastButton);
+  if (lastButton && isFocusFree()) moveFocus(lastButton);
 }
 </script>
 

@@ -28,6 +28,10 @@ const REPEATING_KEYS: ReadonlySet<string> = new Set([
   "]",
 ]);
 
+/** Enter presses these, or leads on from them, as from a lesson's text. */
+const ENTER_TARGETS = "a, button, summary, input, select, [role=button], [role=menu], [role=dialog], h1, " +
+  "[data-lesson] *";
+
 /** Performs the stage action of a key. Returns whether the key has one. */
 export function pressKey(event: KeyboardEvent, session: Session): boolean {
   if (isChord(event) || isTyping(event)) return false;
@@ -160,9 +164,8 @@ function crash(session: Session): void | false {
  */
 function openMenu(session: Session, event: KeyboardEvent): void | false {
   const name = session.selection.group[0] ?? session.selection.name;
-  const isOnNoControl = event.target instanceof Element &&
-    event.target.matches("body, [tabindex='-1']:not(h1, a, button, input, [role])");
-  if (!isOnNoControl || name === null) return false;
+  const isOnControl = event.target instanceof Element && event.target.matches(ENTER_TARGETS);
+  if (isOnControl || event.defaultPrevented || name === null) return false;
   const box = document.querySelector(`[data-member="${name}"]`)?.getBoundingClientRect();
   if (box === undefined) return false;
   const [x, y] = [box.right, box.top + box.height / 2];

@@ -1,8 +1,11 @@
 // The keys for time: one step back or forward, with Shift to the next event that is notable; to the present;
 // a new branch.
 
+import { usesKeys } from "#web/kit/input_mode.ts";
 import { shortcutKey } from "#web/kit/shortcuts.ts";
 import type { Session } from "#web/watch/state/session.ts";
+
+const DIALOGS = "dialog *, [role=dialog], [role=dialog] *";
 
 /** Performs the time action of a key. Returns whether the key has one. */
 export function pressTimeKey(event: KeyboardEvent, session: Session): boolean {
@@ -45,8 +48,9 @@ export function pressTimeKey(event: KeyboardEvent, session: Session): boolean {
 /** Lists, tabs and menus handle the arrow keys themselves, and the page keys scroll a lesson or a focused panel. */
 function isForWidget(event: KeyboardEvent, { player, page }: Session): boolean {
   if (event.key.startsWith("Page")) {
-    const isInPanel = event.target instanceof Element &&
-      event.target.matches(".scrolls, dialog *, [role=dialog] *");
+    // A click on a panel's text focuses it too, and the presenter's clicker must still step.
+    const panels = usesKeys() ? `.scrolls, ${DIALOGS}` : DIALOGS;
+    const isInPanel = event.target instanceof Element && event.target.matches(panels);
     return isInPanel || player.runs.stageOwner !== null ||
       !["playground", "run"].includes(page.router.place.pageName);
   }

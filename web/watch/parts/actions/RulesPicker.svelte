@@ -9,7 +9,6 @@ import {
   timingOfPlan,
 } from "#core/cluster/plan.ts";
 import { getSession } from "#web/watch/state/session.ts";
-import { releasesFocusAfterChoice } from "#web/kit/typing.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
@@ -64,7 +63,6 @@ function choose(event: Event & { currentTarget: HTMLSelectElement }): void {
   <span class="fit-select" data-text={isOwn ? ownName : named(plan.rules, plan.profile)}>
     <select
       class="bare-select"
-      {@attach releasesFocusAfterChoice}
       aria-label={text.rules}
       value={isOwn ? "own" : `${plan.rules} ${plan.profile}`}
       onchange={choose}>

@@ -9,7 +9,8 @@ import { getSession } from "#web/watch/state/session.ts";
 import FirstRunWords from "./FirstRunWords.svelte";
 import Kbd from "#web/kit/Kbd.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
-import { inheritsFocus } from "#web/kit/focus_keeper.ts";
+import { isFocusFree, moveFocus } from "#web/kit/focus_keeper.ts";
+import { usesKeys } from "#web/kit/input_mode.ts";
 
 let { layout, width, height }: { layout: RingLayout; width: number; height: number } = $props();
 
@@ -85,6 +86,10 @@ const left = $derived(
     null as (typeof followers)[number] | null,
   ),
 );
+
+function followsCrashButton(button: HTMLElement): void {
+  if (usesKeys() && isFocusFree()) moveFocus(button);
+}
 </script>
 
 <div class="hero" bind:offsetHeight={heroHeight}>
@@ -170,7 +175,7 @@ const left = $derived(
         type="button"
         class="btn"
         onclick={() => page.act(operator.actOn("restart", crashed.name))}
-        {@attach inheritsFocus}>
+        {@attach followsCrashButton}>
         {text.back(crashed.name)}<Kbd key="X" />
       </button>
       {#if crashed.view}<p class="hstack gap-8 sub size-md nowrap">{text.kept(crashed.view.term)}</p>{/if}

@@ -1,6 +1,7 @@
 <script lang="ts">
 // Draws the log: the columns' headers, and under them the rows and the marks.
 import { tick } from "svelte";
+import { usesKeys } from "#web/kit/input_mode.ts";
 import type { LogIndex } from "#core/base/ids.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "#web/watch/state/session.ts";
@@ -31,7 +32,7 @@ const headers = () => [...svg.querySelectorAll<SVGElement>("[role=button]")];
 
 /** An opened fold's header may be gone, so the focus goes to the first entry that it reveals. */
 async function pressHeader(column: Column): Promise<void> {
-  const hadFocus = svg.querySelector(":focus-visible") !== null;
+  const hadFocus = usesKeys() && svg.contains(document.activeElement);
   picture.press(column);
   if (column.kind === "entry" || !hadFocus) return;
   await tick();

@@ -1,8 +1,8 @@
 <script lang="ts">
 // The speed of the cluster's clock: automatic, or between 1/1000 and 1.
 import { SPEED_STOPS } from "#web/watch/model/speeds.ts";
+import { releaseFocus } from "#web/kit/typing.ts";
 import { getSession } from "#web/watch/state/session.ts";
-import { releasesFocusAfterChoice } from "#web/kit/typing.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
@@ -14,17 +14,22 @@ const shown = $derived(written(scale));
 const { isAutoSpeed } = $derived(player);
 /** The console can set a speed between the stops. */
 const stops = $derived([...new Set([...SPEED_STOPS, ...(isAutoSpeed ? [] : [scale])])].sort((a, b) => a - b));
+
+function choose(event: Event & { currentTarget: HTMLSelectElement }): void {
+  const { value } = event.currentTarget;
+  player.setSpeed(value === "auto" ? value : Number(value));
+  releaseFocus(event);
+}
 </script>
 
 <div class="speed hstack gap-6 nowrap">
   <span class="small-label">{text.speed}</span>
   <select
     class="bare-select"
-    {@attach releasesFocusAfterChoice}
     aria-label={text.speedLabel}
     title={text.autoTitle}
     value={isAutoSpeed ? "auto" : String(scale)}
-    onchange={({ currentTarget: { value } }) => player.setSpeed(value === "auto" ? value : Number(value))}>
+    onchange={choose}>
     <option value="auto">{text.auto}</option>
     {#each stops as stop (stop)}<option value={String(stop)}>{written(stop)}</option>{/each}
   </select>

@@ -2,7 +2,6 @@
 // A breakpoint by event: the clock stops when it happens.
 import { getSession } from "#web/watch/state/session.ts";
 import { STOP_NAMES, type StopName } from "#web/watch/state/player/run_monitor.svelte.ts";
-import { releasesFocusAfterChoice } from "#web/kit/typing.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
@@ -14,7 +13,6 @@ const text = $derived(page.text.runs);
   <span class="small-label">{text.stopAt}</span>
   <select
     class="bare-select"
-    {@attach releasesFocusAfterChoice}
     value={monitor.stopAt}
     onchange={(event) => monitor.setStopAt(event.currentTarget.value as StopName)}>
     {#each STOP_NAMES as name (name)}<option value={name}>{text.stops[name]}</option>{/each}
