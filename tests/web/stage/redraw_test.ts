@@ -9,10 +9,14 @@ import { stubGlobals } from "#tests/support/stub_globals.ts";
 
 /** The changes that are drawn while three arrive in each of 60 animation frames, and afterwards. */
 function drawnAt(intervalMs) {
-  const waiting = [], drawn = [];
+  const waiting = [], tasks = [], drawn = [], drawnInFrames = [];
   let nowMs = 0, newest = 0;
   using _ = stubGlobals({
     requestAnimationFrame: (callback) => waiting.push(callback),
+    MessageChannel: class {
+      port1 = { close() {} };
+      port2 = { postMessage: () => tasks.push(this.port1.onmessage) };
+    },
     performance: { now: () => nowMs },
   });
   const throttle = new RedrawThrottle(() => drawn.push(newest));
@@ -22,18 +26,21 @@ function drawnAt(intervalMs) {
       throttle.request(intervalMs);
     }
     nowMs += 20;
+    const before = drawn.length;
     for (const callback of waiting.splice(0)) callback();
+    drawnInFrames.push(...drawn.slice(before));
+    for (const task of tasks.splice(0)) task();
   }
   assert.equal(waiting.length, 0, "with nothing left to draw, nothing runs");
-  return drawn;
+  return { drawn, drawnInFrames };
 }
 
 Deno.test("a slow run is drawn once in each animation frame", () => {
-  assert.deepEqual(drawnAt(0), Array.from({ length: 60 }, (_, at) => 3 * (at + 1)));
+  assert.deepEqual(drawnAt(0).drawnInFrames, Array.from({ length: 60 }, (_, at) => 3 * (at + 1)));
 });
 
-Deno.test("under load the page redraws less often, and ends with the last change", () => {
-  assert.deepEqual(drawnAt(200), [3, 33, 63, 93, 123, 153, 180]);
+Deno.test("under load the page redraws less often, between two frames, and ends with the last change", () => {
+  assert.deepEqual(drawnAt(200), { drawn: [3, 33, 63, 93, 123, 153, 180], drawnInFrames: [] });
 });
 
 Deno.test("one write is no crowd; in one of many writes, few messages are drawn, each until it lands", () => {

@@ -125,13 +125,14 @@ function release(): void {
   <svg {width} height={HEIGHT} viewBox="{-EDGE} 0 {Math.max(width, 1)} {HEIGHT}" aria-hidden="true">
     {#each bandsOf(segments, current) as band, place (place)}
       {@const at = band.last}
+      {@const chapter = chapters[at]}
       {@const segment = segments[at]!}
       {@const { x } = segments[band.first]!}
       {@const width = segment.x + segment.width - x}
       {@const gap = (segments[at + 1]?.x ?? 0) - x - width}
       <g class:ahead={at > current} data-segment={at + 1}>
-        {#if chapters[at] && band.first === at}<title>
-            {page.text.time.chapter(at + 1, more.titleOf(chapters[at]))}
+        {#if chapter && band.first === at}<title>
+            {page.text.time.chapter(at + 1, more.titleOf(chapter))}
           </title>{/if}
         <rect class="hit" {x} {width} height={HEIGHT} />
         <path class="nobody" d="M{x} {Y}h{width}" />

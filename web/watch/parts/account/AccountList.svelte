@@ -8,6 +8,7 @@ import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "#web/watch/state/session.ts";
 import { plain } from "#web/text/rich.ts";
 import { closedByEscape } from "#web/kit/escape.ts";
+import { afterLayout } from "#web/kit/after_layout.ts";
 import FateMark from "./FateMark.svelte";
 import { phrasing } from "#web/watch/text/account/phrasing.ts";
 import { coveredLineIds, foldRequests, mainLines, seriesOf } from "./rows.ts";
@@ -101,8 +102,12 @@ const passedCount = $derived(
 );
 
 $effect(() => {
-  void [rows, height, passedCount, current];
+  void [rows, height, passedCount, current, endsInHeading, newest?.id];
   if (!list || isOpened || hasScrolledAway) return;
+  return afterLayout(list, () => follow(list!));
+});
+
+function follow(list: HTMLElement): void {
   const chapter = list.querySelector<HTMLElement>(".current");
   const line = endsInHeading
     ? null
@@ -115,7 +120,7 @@ $effect(() => {
     list.scrollTop += Math.max(0, ahead.getBoundingClientRect().bottom - list.getBoundingClientRect().bottom);
   }
   followedTop = list.scrollTop;
-});
+}
 
 // An open explanation stays in view while it grows, and while its replay folds and unfolds the lines above it.
 $effect(() => {
