@@ -1,12 +1,11 @@
 <script lang="ts">
-// The last error, as a sentence. It covers no control, and stays until the reader closes it or goes to
-// another page.
+// The last error, as a sentence. It stays until the reader closes it or goes to another page.
 import IconButton from "#web/kit/IconButton.svelte";
 import { getPage } from "../app/page.svelte.ts";
 import { createVoice } from "#web/kit/voice.ts";
 
-/** `fixed` anchors the notice to the bottom of the window instead of its container. */
-let { fixed = false }: { readonly fixed?: boolean } = $props();
+/** `isDocked`: it takes a row of its own at the foot of its container. Otherwise it floats there. */
+let { isDocked = false }: { readonly isDocked?: boolean } = $props();
 const page = getPage();
 const say = createVoice();
 
@@ -17,8 +16,8 @@ $effect(() => {
 </script>
 
 {#if page.notice}
-  <div class="notice float hstack gap-8" class:fixed data-notice>
-    <span>{page.notice()}</span>
+  <div class="notice float hstack gap-8" class:docked={isDocked} data-notice>
+    <span class="grow">{page.notice()}</span>
     {#if page.notice.reloadLabel}
       <button type="button" class="btn sm no-shrink" onclick={() => location.reload()}>
         {page.notice.reloadLabel()}
@@ -40,7 +39,13 @@ $effect(() => {
   padding: var(--s-4) var(--s-4) var(--s-4) var(--s-12);
   border-left: 3px solid var(--ink);
 }
-.notice.fixed {
-  position: fixed;
+.docked {
+  position: sticky;
+  inset: auto auto 0;
+  order: 1;
+  flex: none;
+  margin: var(--s-4) auto;
+  transform: none;
+  max-width: min(520px, calc(100% - 12px));
 }
 </style>

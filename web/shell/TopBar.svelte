@@ -42,7 +42,7 @@ const isInside = $derived(page.phone && router.place.path.length > 0);
   <span class="hstack"><FindButton /><ThemeSwitch />{@render buttons?.()}</span>
 </header>
 <!-- A stage in the page shows the notice itself. -->
-{#if !page.hasStage}<Notice fixed />{/if}
+{#if !page.hasStage}<Notice isDocked />{/if}
 
 <style>
 .dense {

@@ -12,7 +12,14 @@ import {
 } from "#web/kit/geometry/flight.ts";
 import { fitLabel, fitLines } from "#web/kit/geometry/text_fit.ts";
 import { markOf, shapePath } from "#web/kit/geometry/marks.ts";
-import { ringLayout, type StageForm, WATER_PAD } from "#web/kit/geometry/ring_layout.ts";
+import { ringsRadius } from "#web/watch/drawings/geometry/disc_parts.ts";
+import {
+  type RingLayout,
+  ringLayout,
+  stageBox,
+  type StageForm,
+  WATER_PAD,
+} from "#web/kit/geometry/ring_layout.ts";
 import {
   contactFreshness,
   contactOpacity,
@@ -61,6 +68,37 @@ Deno.test("one to nine members are placed on their ring inside the stage and nev
     }
   }
 });
+
+Deno.test("on any stage, the members' timer rings are clear of each other and inside it", () => {
+  const faults: string[] = [];
+  const sizes = [230, 280, 325, 390, 450, 700].flatMap((width) =>
+    [150, 158, 190, 220, 260, 340, 520].map((height) => ({ width, height }))
+  );
+  for (const form of ["strip", "phone", "tablet", "large", "embed"] as const) {
+    for (const size of sizes) {
+      for (let count = 2; count <= 9; count++) {
+        for (const outside of [[], [count >> 1], [count - 1]]) {
+          const layout = ringLayout(count, stageBox(form, size), new Set(outside));
+          const about = `${count} members, ${form} ${size.width}x${size.height}, outside: ${outside}`;
+          faults.push(...ringFaults(layout, size).map((fault) => `${about}: ${fault}`));
+        }
+      }
+    }
+  }
+
+  assert.deepEqual(faults, []);
+});
+
+function ringFaults(layout: RingLayout, { width, height }: Record<"width" | "height", number>): string[] {
+  const reach = ringsRadius(layout);
+  return layout.places.flatMap(({ x, y }, at) => {
+    const touches = layout.places.slice(at + 1).some((other) =>
+      Math.hypot(x - other.x, y - other.y) < 2 * reach
+    );
+    const isOutside = Math.min(x, width - x, y, height - y) < reach;
+    return [...touches ? [`${at} touches another`] : [], ...isOutside ? [`${at} leaves the stage`] : []];
+  });
+}
 
 Deno.test("the first member is at 12 o'clock and five on a wide stage have the designed sizes", () => {
   const layout = ringLayout(5, { width: 1119, height: 516, form: "tablet" });

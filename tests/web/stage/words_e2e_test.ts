@@ -61,7 +61,7 @@ browserTest("on a phone, Undo's notice covers no member", "blank", async ({ page
     new MutationObserver(() => {
       const notice = document.querySelector(".notice")?.getBoundingClientRect();
       if (notice) {
-        globalThis.gap = document.querySelector(".stage").getBoundingClientRect().top - notice.bottom;
+        globalThis.gap = notice.top - document.querySelector(".stage").getBoundingClientRect().bottom;
       }
     }).observe(document.body, { childList: true, subtree: true });
   });

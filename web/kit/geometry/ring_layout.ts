@@ -177,6 +177,9 @@ const WIDE_RADIUS_MAX = 220;
 const STRETCH_MAX = 2.8;
 /** Beside the log, it is higher than wide instead. */
 const STRETCH_MIN = 0.75;
+const STRETCH_STEP = 0.05;
+/** The distance at which the timer rings of two members are just clear, as a multiple of a disc's radius. */
+const PITCH_PER_RADIUS = 2.75;
 
 /**
  * Places for 1 to 9 members in `box`. The members in `outside` (places in member order) are outside the ring
@@ -191,11 +194,16 @@ export function ringLayout(
   const isCrowded = memberCount > (box.form === "phone" && box.height < PHONE_HEIGHT_MIN ? 3 : CROWD);
   const form = rulesFor(box, isCrowded);
   const angles = ringAngles(memberCount);
-  const lowest = Math.max(...angles.map((angle) => Math.sin((angle * Math.PI) / 180)));
+  const onUnitRing = angles.map((angle, index) =>
+    pointAt({ x: 0, y: 0 }, outside.has(index) ? OUTER_SHARE : 1, angle)
+  );
+  const lowest = Math.max(...onUnitRing.map(({ y }) => y));
+  const widest = Math.max(0.1, ...onUnitRing.map(({ x }) => Math.abs(x)));
   const wanted = Math.min(
     form.ringRadiusMax,
     form.ringPerHeight * box.height,
     form.ringPerWidth * box.width,
+    (box.width - form.discRadiusMax * PITCH_PER_RADIUS) / 2 / widest,
   );
   const discOf = (ringRadius: number) => discRadiusOf(ringRadius, memberCount, form);
   // The water around a member at the very bottom needs more room than a strip has below the others.
@@ -221,33 +229,62 @@ export function ringLayout(
   const stretchMin = isCrowded && box.form === "large" ? STRETCH_MIN : 1;
   const oneRing = memberCount === 1 ? 0 : Math.max(Math.min(wanted, fitting, between / stretchMin), 40);
   const ringRadius = oneRing * (outside.size > 0 ? INNER_SHARE : 1);
-  const discRadius = discOf(ringRadius);
-  const scale = discRadius / 34;
   const isWide = isCrowded && box.form === "tablet";
-  const stretch = isWide
-    ? Math.max(1, Math.min(Math.min(between, WIDE_RADIUS_MAX) / oneRing, STRETCH_MAX))
-    : Math.max(stretchMin, Math.min(between / oneRing, 1));
+  const placesAround = (centre: Point, stretch: number) =>
+    angles.map((angle, index) => {
+      // Above the first member there is room only for its label.
+      const outer = oneRing * (index === 0 ? 1 : OUTER_SHARE);
+      return ringPoint({ centre, ringRadius, stretch }, outside.has(index) ? outer : ringRadius, angle);
+    });
+  const { stretch, discRadius } = keptApart((stretch) => placesAround({ x: 0, y: 0 }, stretch), {
+    discRadius: discOf(ringRadius),
+    stretch: isWide
+      ? Math.max(1, Math.min(Math.min(between, WIDE_RADIUS_MAX) / oneRing, STRETCH_MAX))
+      : Math.max(stretchMin, Math.min(between / oneRing, 1)),
+    stretchMax: Math.min(between / oneRing, STRETCH_MAX),
+  });
+  const scale = discRadius / 34;
 
   const drawnHeight = oneRing * (1 + lowest) + room(discRadius);
   const spare = Math.max(box.height - drawnHeight, 0);
   const middle = box.width * form.centreShare;
   const half = oneRing * stretch * across + reach * scale;
   const label = Math.min(LABEL_WIDTH, free / 2 - half);
+  const depths = placesAround({ x: 0, y: 0 }, stretch).map(({ y }) => y);
+  const belowCentre = Math.max(...depths) + discRadius * PITCH_PER_RADIUS / 2;
   const centre = {
     x: round(
       taken === undefined
         ? middle
         : Math.min(Math.max(middle, taken.left + half + label), box.width - taken.right - half - label),
     ),
-    y: round(spare / 2 + form.topRoom * scale + oneRing),
+    // On the lowest stages, the first member's name gives way to the lowest member.
+    y: round(Math.min(spare / 2 + form.topRoom * scale + oneRing, box.height - belowCentre)),
   };
-  const places = angles.map((angle, index) => {
-    // Above the first member there is room only for its label.
-    const outer = oneRing * (index === 0 ? 1 : OUTER_SHARE);
-    const point = ringPoint({ centre, ringRadius, stretch }, outside.has(index) ? outer : ringRadius, angle);
-    return { x: round(point.x), y: round(point.y), angle, labelSide: sides[index]! };
-  });
+  const places = placesAround(centre, stretch).map(({ x, y }, index) => (
+    { x: round(x), y: round(y), angle: angles[index]!, labelSide: sides[index]! }
+  ));
   return { centre, ringRadius, stretch, discRadius, scale, places };
+}
+
+/** Where neighbours would touch, the ring grows wider. If that is not enough, the discs shrink. */
+function keptApart(
+  placesAt: (stretch: number) => readonly Point[],
+  wanted: Readonly<Record<"discRadius" | "stretch" | "stretchMax", number>>,
+): { readonly discRadius: number; readonly stretch: number } {
+  const fittingAt = (stretch: number) => leastDistance(placesAt(stretch)) / PITCH_PER_RADIUS;
+  let { stretch } = wanted;
+  while (fittingAt(stretch) < wanted.discRadius && stretch + STRETCH_STEP <= wanted.stretchMax) {
+    stretch += STRETCH_STEP;
+  }
+  return { stretch, discRadius: Math.min(wanted.discRadius, fittingAt(stretch)) };
+}
+
+function leastDistance(points: readonly Point[]): number {
+  const distances = points.flatMap((a, at) =>
+    points.slice(at + 1).map((b) => Math.hypot(a.x - b.x, a.y - b.y))
+  );
+  return Math.min(...distances);
 }
 
 /** The largest disc that leaves room between neighbours on the ring. */

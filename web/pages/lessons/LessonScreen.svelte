@@ -127,7 +127,7 @@ function showsPicture(main: HTMLElement): void {
   {#if step && hasTimeline}<footer class="bottom-bar"><Timeline {step} {view} {text} /></footer>{/if}
 </div>
 {#if table === null && step !== null}<StageLayers />{/if}
-{#if page.hasStage || page.phone}<Notice fixed />{/if}
+{#if page.hasStage || page.phone}<Notice isDocked />{/if}
 
 <style>
 header {

@@ -3,6 +3,7 @@
 import type { Snippet } from "svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import TopBarContent from "#web/shell/TopBarContent.svelte";
+import Notice from "#web/shell/Notice.svelte";
 import Boundary from "#web/kit/Boundary.svelte";
 import Lazy from "#web/kit/Lazy.svelte";
 import FirstRunFoot from "./FirstRunFoot.svelte";
@@ -40,9 +41,12 @@ const isFrozen = $derived(
   </div>
   <main class="main relative on-panel">
     {#if lesson || hasWatchColumn}
-      <div class="side region no-shrink">
-        {#if lesson}<div class="lesson-column region"><Boundary>{@render lesson()}</Boundary></div>{/if}
-        {#if hasWatchColumn}<Boundary><WatchColumn {source} /></Boundary>{/if}
+      <div class="side flex-column no-shrink">
+        <div class="texts region grow">
+          {#if lesson}<div class="lesson-column region"><Boundary>{@render lesson()}</Boundary></div>{/if}
+          {#if hasWatchColumn}<Boundary><WatchColumn {source} /></Boundary>{/if}
+        </div>
+        {#if !isComparing}<Notice isDocked />{/if}
       </div>
     {/if}
     {#if isComparing}<Lazy load={() => import("./ComparedStages.svelte")}>
@@ -74,28 +78,49 @@ const isFrozen = $derived(
   min-height: 0;
 }
 .side {
-  grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   width: clamp(296px, 21vw, 400px);
   border-right: 1px solid var(--line);
 }
 .taught .side {
-  grid-auto-rows: 24%;
   width: clamp(320px, 30vw, 460px);
 }
-.taught .side:has(:global(:is(.inspector, .story, [data-why]))) {
+.texts {
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+}
+.taught .texts {
+  grid-auto-rows: 24%;
+}
+.taught .texts:has(:global(:is(.inspector, .story, [data-why]))) {
   grid-auto-rows: 50%;
 }
 /* Beside a drawer, the lesson needs the whole column. */
-.taught.drawer .side:not(:has(:global(:is(.inspector, .story)))) {
+.taught.drawer .texts:not(:has(:global(:is(.inspector, .story)))) {
   grid-auto-rows: 0;
 }
 .lesson-column {
   border-bottom: 1px solid var(--line-strong);
 }
+/* On a phone in landscape, the stage and the buttons are side by side, and need most of the width. */
+@media (max-height: 619.9px) and (max-width: 959.9px) {
+  .app:not(.taught) .side:not(:has(:global(:is(.inspector, .story)))) {
+    width: 236px;
+  }
+}
+/* A drawer gives way to the headline, the smallest stage and its buttons. */
+.app.drawer {
+  --main-height-min: 264px;
+  grid-template-rows: auto minmax(var(--main-height-min), 1fr) auto minmax(0, max-content) auto;
+}
+/* The buttons can take two rows. */
+@media (max-width: 1099.9px) {
+  .app.drawer {
+    --main-height-min: 316px;
+  }
+}
 /* In a short window, a drawer is below the rest. */
 @media (max-height: 619.9px) {
   .app.drawer {
-    grid-template-rows: auto minmax(310px, 1fr) repeat(3, max-content);
+    grid-template-rows: auto minmax(316px, 1fr) repeat(3, max-content);
   }
   :global(#app:has(> .app.drawer)) {
     overflow-y: auto;

@@ -52,7 +52,7 @@ const name = (event: ClusterEvent | null) =>
           {text.partedAt((parting.atMs / 1000).toFixed(3))}
         </button>{:else}{text.notParted}{/if}
     </p>
-    <section class="half region clips" aria-label={called(player.lane)} bind:clientWidth={width}>
+    <section class="half region" aria-label={called(player.lane)} bind:clientWidth={width}>
       <header>
         <h2>{called(player.lane)}</h2>
         <p class="sub">
@@ -62,7 +62,7 @@ const name = (event: ClusterEvent | null) =>
       <Stage {form} run={called(player.lane)} />
       <LogMatrix run={called(player.lane)} />
     </section>
-    <section class="half region clips" aria-label={called(beside)}>
+    <section class="half region" aria-label={called(beside)}>
       <header>
         <h2>{called(beside)}</h2>
         <p class="sub">
@@ -81,7 +81,8 @@ const name = (event: ClusterEvent | null) =>
   grid-template: auto minmax(0, 1fr) / 1fr 1fr;
 }
 .half {
-  grid-template: auto minmax(0, 1fr) minmax(150px, 34%) / minmax(0, 1fr);
+  grid-template: auto minmax(150px, 1fr) minmax(150px, 34%) / minmax(0, 1fr);
+  overflow: hidden auto;
 }
 .half + .half {
   border-left: 1px solid var(--line-strong);

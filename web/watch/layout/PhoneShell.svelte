@@ -71,12 +71,12 @@ $effect(() => {
 let memberPanel: "raft" | "disk" | "flags" = $state("raft");
 
 const isWatching = $derived(tab === "stage" && !first);
-const isCrowded = $derived(display.members.length > 3 || siteViewFor(display.topology) !== null);
+const hasSites = $derived(siteViewFor(display.topology) !== null);
+const isCrowded = $derived(display.members.length > 3 || hasSites);
 const betweenBrowserBars = new MediaQuery("(min-height: 620px) and (max-height: 819.9px)");
 /** The stage and the time bar give way, so that three members' logs fit under the buttons, even in a partition. */
 const isShort = $derived(isWatching && !isCrowded && betweenBrowserBars.current);
 const hasChapters = $derived(isWatching && !stories.current && !stageLock.overlay.hidesQuorum);
-/** A notice overlays the headline if there is one, because on the stage it would cover members. */
 const hasHeadline = $derived(
   (isWatching && !stories.current && !recovery.isOpen) || (tab === "log" && display.step !== null),
 );
@@ -121,9 +121,8 @@ const primary = $derived.by(() => {
     <Boundary><Banners /></Boundary>
   </div>
   {#if hasChapters}<div class="chapter"><Boundary><ChapterBar /></Boundary></div>{/if}
-  {#if hasHeadline}<div class="state relative">
+  {#if hasHeadline}<div class="state" class:sited={hasSites}>
       <Boundary><Headline /></Boundary>
-      <Notice />
     </div>{/if}
   <Later>
     <Boundary>
@@ -135,7 +134,6 @@ const primary = $derived.by(() => {
               layout,
               words.map(({ box }) => box),
             )}{/if}
-          {#if !hasHeadline}<Notice />{/if}
         {/snippet}
       </Stage>
     </Boundary>
@@ -236,6 +234,7 @@ const primary = $derived.by(() => {
       <LazyPanel name="keys" {member} />
     {/if}
   </main>
+  <Notice isDocked />
   <footer
     class="columns middle bottom-bar"
     class:two-rows={isWatching && !isShort}
@@ -271,8 +270,7 @@ const primary = $derived.by(() => {
   --stage-height: min(250px, 32dvh);
   grid-template:
     "bar" 52px "under" auto "chapter" auto "state" auto "stage" var(--stage-height) "half" minmax(0, 1fr)
-    "time"
-    auto "tabs" auto / minmax(0, 1fr);
+    "notice" auto "time" auto "tabs" auto / minmax(0, 1fr);
   height: 100dvh;
 }
 .crowded {
@@ -293,18 +291,28 @@ const primary = $derived.by(() => {
 .chapter {
   grid-area: chapter;
 }
+/* A third line would move the stage. The bar opens the list, which has the whole title. */
+.chapter :global([data-chapter-bar] b) {
+  display: -webkit-box;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 2;
+  line-clamp: 2;
+  overflow: hidden;
+}
+/* Its height is fixed, so that the stage and the buttons never move. */
 .state {
   --headline-size: var(--t-lead);
+  --sides-size: var(--t-lg);
+  --detail-size: var(--t-sm);
+  --detail-line: 18px;
   grid-area: state;
-  min-height: 70px;
-  padding: var(--s-8) var(--s-12) 0;
+  height: 70px;
+  padding: var(--s-8) 0 0 var(--s-12);
 }
-.state :global(.headline .detail) {
-  min-height: 0;
-}
-.state :global(:is(.second, .detail)) {
-  font-size: var(--t-sm);
-  line-height: 18px;
+@media (max-width: 559.9px), (min-height: 620px) {
+  .state.sited {
+    height: 106px;
+  }
 }
 .phone > :global(.stage) {
   grid-area: stage;
@@ -318,6 +326,9 @@ const primary = $derived.by(() => {
 }
 .half {
   grid-area: half;
+}
+.phone > :global(.notice) {
+  grid-area: notice;
 }
 .phone > footer {
   grid-area: time;
@@ -461,6 +472,9 @@ footer > :global(.transport) {
     bottom: 0;
     z-index: 2;
   }
+  .phone:has(> :global(.tabs)) > :global(.notice) {
+    bottom: 54px;
+  }
   :global(body:has(.phone)) {
     overflow: auto;
   }
@@ -470,10 +484,17 @@ footer > :global(.transport) {
   .phone {
     grid-template:
       "bar bar" 44px "under under" auto "stage chapter" auto "stage state" auto "stage half" minmax(0, 1fr)
-      "time half" auto "time tabs" auto / minmax(0, 1fr) 350px;
+      "time half" auto "time notice" auto "time tabs" auto / minmax(0, 1fr) 350px;
   }
   .phone .half {
     overflow: auto;
+  }
+  /* A banner would leave the stage too little height. */
+  .phone:has(> .under > :global(*)) .two-rows {
+    grid-template-columns: auto minmax(0, 1fr) auto;
+  }
+  .phone:has(> .under > :global(*)) .two-rows > :global(.events) {
+    grid-area: auto;
   }
   /* The first chapter leads to the start, too. */
   .ways > :global(p) {

@@ -62,14 +62,15 @@ const clock = (_node: HTMLElement) =>
   position: relative;
   z-index: 3;
   container-type: inline-size;
-  height: var(--h-time);
+  display: grid;
+  min-height: var(--h-time);
 }
 .brief {
-  height: 57px;
+  min-height: 57px;
 }
 .bar {
   grid-template-columns: auto minmax(0, 1fr) auto;
-  height: 100%;
+  min-width: 0;
   padding: 0 var(--s-12);
 }
 .left .small-label {

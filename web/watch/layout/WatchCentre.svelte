@@ -46,10 +46,11 @@ const form = $derived.by((): StageForm => {
   class:small={isLow || width < LARGE_HEADLINE_WIDTH_MIN}
   class:flat={isFlat}
   class:low={isLow}
+  class:sited={siteViewFor(display.topology) !== null}
   style:--log-height="{Math.max(196, 90 + display.members.length * 23)}px"
   bind:offsetWidth={width}
   bind:offsetHeight={height}>
-  {#if !isIntro && !stories.current}<div class="state" class:sited={siteViewFor(display.topology) !== null}>
+  {#if !isIntro && !stories.current}<div class="state">
       <Boundary><Headline isWide /></Boundary>
     </div>{/if}
   {#if !isIntro}<div class="legend-button"><LegendButton /></div>{/if}
@@ -61,7 +62,7 @@ const form = $derived.by((): StageForm => {
         {#if source}{@render source.overStage(
             layout,
             box.words.map((word) => word.box),
-          )}{:else}<Notice />{/if}
+          )}{:else if isIntro}<Notice />{/if}
       {/snippet}
     </Stage>
   </Boundary>
@@ -76,8 +77,13 @@ const form = $derived.by((): StageForm => {
 <style>
 .centre {
   --headline-size: var(--t-2xl);
+  --sides-size: var(--t-head);
+  --headline-height: 100px;
   flex: 1;
-  grid-template: "state state" auto "stage log" minmax(0, 1fr) "actions actions" auto / minmax(0, 1fr) 54%;
+  grid-template: "state state" auto "stage log" minmax(150px, 1fr) "actions actions" auto / minmax(
+      0,
+      1fr
+    ) 54%;
 }
 .intro {
   grid-template: "stage" minmax(0, 1fr) / minmax(0, 1fr);
@@ -91,44 +97,46 @@ const form = $derived.by((): StageForm => {
 }
 .flat {
   grid-template:
-    "stage state" minmax(120px, max-content) "stage actions" minmax(100px, max-content)
-    "log log" var(--log-height) / minmax(0, 1fr) 330px;
+    "stage state" auto "stage actions" minmax(100px, max-content)
+    "log log" var(--log-height) "legend legend" auto / minmax(0, 1fr) 330px;
   overflow-y: auto;
 }
 .small {
   --headline-size: var(--t-lead);
+  --sides-size: var(--t-lead);
+  --headline-height: 84px;
 }
-/* It has room for two lines. What is longer reaches over the stage, which therefore never moves. */
+.low {
+  --headline-height: 56px;
+}
+.sited:not(.low) .state {
+  height: calc(var(--headline-height) + 2 * var(--lh-md));
+}
+/* Its height depends on the window alone, so the stage and the buttons never move. */
 .state {
-  position: relative;
-  z-index: 1;
   grid-area: state;
-  height: 100px;
+  height: var(--headline-height);
   /* At the right is the Legend button. */
-  padding: var(--s-12) 92px 0 var(--s-24);
-  pointer-events: none;
+  padding: var(--s-12) 84px 0 var(--s-24);
 }
 .small .state {
-  height: 72px;
-}
-/* A low stage has no free space at its top, so the headline grows instead of overlapping it. */
-.low .state {
-  height: auto;
-  min-height: 56px;
   padding-top: var(--s-6);
 }
-.state.sited {
-  margin-bottom: var(--s-40);
-}
-.state :global(:is(h2, p)) {
-  width: fit-content;
-  pointer-events: auto;
+.flat .state {
+  --sides-size: var(--t-lg);
+  --detail-size: var(--t-sm);
+  --detail-line: 18px;
+  height: 120px;
+  padding-inline: var(--s-12) 0;
 }
 .legend-button {
   z-index: 2;
   grid-area: 1 / 1 / 3 / -1;
   place-self: start end;
   margin: var(--s-12);
+}
+.flat .legend-button {
+  grid-area: legend;
 }
 .centre:not(.small) .state :global(h2[data-step]) {
   font-size: var(--t-3xl);

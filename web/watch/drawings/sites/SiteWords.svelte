@@ -18,18 +18,17 @@ const sites = $derived(printPlacement(placement));
 const rtt = $derived(printRoundTrips(placement, "changed"));
 </script>
 
-{#if down.length > 0}<b>{text.areDown(down)}</b>{" "}{/if}
-{#if stranded.length > 0}<b>{text.stranded(stranded)}</b>{" "}{/if}
-{#if leader}<RichText rich={text.wait(leader.site, leader.waitMs)} />{/if}
+<p>
+  <span class="phrases">
+    {#if down.length > 0}<b>{text.areDown(down)}</b>{" "}{/if}
+    {#if stranded.length > 0}<b>{text.stranded(stranded)}</b>{" "}{/if}
+    {#if leader}<RichText rich={text.wait(leader.site, leader.waitMs)} />{/if}
+  </span>
+</p>
 {#if linksToTable && frame.forced === undefined}
-  <a class="mt-8" href={hashOf("lab", new URLSearchParams({ sites, ...(rtt !== "" && { rtt }) }))}>
-    {text.table(sites)}
-  </a>
+  <p>
+    <a href={hashOf("lab", new URLSearchParams({ sites, ...(rtt !== "" && { rtt }) }))}>
+      {text.table(sites)}
+    </a>
+  </p>
 {/if}
-
-<style>
-a {
-  display: block;
-  pointer-events: auto;
-}
-</style>

@@ -43,7 +43,7 @@ export const sitesEn = {
       spare === 0 ? "none" : word(spare)
     } to spare.`,
   noQuorum: (count: number, needed: number): Rich => [
-    bold("No quorum:"),
+    bold("No quorum."),
     ` ${count} of the ${needed} voters needed ${count === 1 ? "is" : "are"} in contact.`,
   ],
   splitBrain: [bold("Split brain."), " Two clusters accept writes."] as Rich,

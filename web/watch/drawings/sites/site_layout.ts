@@ -64,6 +64,8 @@ const WIDE: Spacing = {
 const NARROW: Spacing = { ...WIDE, discRadiusMax: 28, cellWidthMin: 48, edge: 8, gapMin: { x: 44, y: 44 } };
 const COMPACT: Spacing = { ...NARROW, headHeight: 22, labelHeight: 23, edge: 5, gapMin: { x: 48, y: 36 } };
 const FLAT: Spacing = { ...NARROW, headHeight: 20, labelHeight: 17, edge: 5, gapMin: { x: 52, y: 20 } };
+/** The last resort. Names give way to their numbers. */
+const TINY: Spacing = { ...FLAT, cellWidthMin: 28, edge: 2, gapMin: { x: 24, y: 8 } };
 const SPACINGS: Readonly<Record<StageForm, Spacing>> = {
   tablet: WIDE,
   large: { ...NARROW, discRadiusMax: 38, gapMin: { x: 64, y: 52 } },
@@ -154,7 +156,8 @@ function roomiestGrid(sites: readonly SiteIndexes[], usual: Spacing, free: Point
     const grid = largestGrid(sites, spacing, free);
     if (grid.discRadius >= DISC_RADIUS_SMALL) return grid;
   }
-  return largestGrid(sites, FLAT, free);
+  const flat = largestGrid(sites, FLAT, free);
+  return flat.size.x <= flat.room.x && flat.size.y <= flat.room.y ? flat : largestGrid(sites, TINY, free);
 }
 
 /** The grid with the largest discs that fits the room; at equal size, the one with more members in a row. */

@@ -39,7 +39,7 @@ export const sitesZh: SiteStrings = {
       : `站点 ${fatal.join(" 或 ")} 宕机就会停写。`,
   holders: (names, spare) =>
     `${sitesNamed(names)}构成多数，${spare === 0 ? "不能再有故障" : `还可容忍 ${spare} 个故障`}。`,
-  noQuorum: (count, needed) => [bold("达不到法定人数："), `需要 ${needed} 票，只能凑到 ${count} 票。`],
+  noQuorum: (count, needed) => [bold("达不到法定人数。"), `需要 ${needed} 票，只能凑到 ${count} 票。`],
   splitBrain: [bold("脑裂。"), "两个集群都在接受写入。"],
   makes: (placement) => `将变成 ${placement}。`,
   areDown: (names) => `${sitesNamed(names)}已宕机。`,

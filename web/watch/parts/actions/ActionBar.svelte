@@ -159,7 +159,9 @@ span {
   border-radius: var(--r-md) 0 0 var(--r-md);
 }
 .arrow {
-  flex: 0 0 32px;
+  /* Firefox leaves a flex basis out of the width of the pair. */
+  flex: none;
+  width: 32px;
   padding: 0;
   border-left: 0;
   border-radius: 0 var(--r-md) var(--r-md) 0;
@@ -175,7 +177,7 @@ span {
   font-size: var(--t-sm);
 }
 .compact .arrow {
-  flex-basis: 26px;
+  width: 26px;
   padding: 0;
 }
 .compact .write {
@@ -209,7 +211,7 @@ span {
     height: 44px;
   }
   .arrow {
-    flex-basis: clamp(30px, 11.3vw, 44px);
+    width: clamp(30px, 11.3vw, 44px);
   }
 }
 </style>

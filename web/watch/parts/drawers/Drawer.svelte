@@ -25,6 +25,11 @@ function close(name: DrawerName): void | false {
   if (panels.tool === "knife" || selection.followed !== null || player.isPast) return false;
   panels.toggleDrawer(name);
 }
+
+/** In a short window, a drawer opens below the stage. The terminal takes what is typed, so it must be seen. */
+function comesIntoView(pane: HTMLElement): void {
+  pane.scrollIntoView({ block: "nearest" });
+}
 </script>
 
 <div class="drawer region ruled-strong on-panel" class:pair={open.length > 1}>
@@ -32,6 +37,7 @@ function close(name: DrawerName): void | false {
     <section
       class="pane {name} region"
       aria-label={page.text.drawers.tabs[name]}
+      {@attach name === "terminal" && comesIntoView}
       {@attach closedByEscape(() => close(name))}>
       {#if name === "terminal"}
         <Lazy load={() => import("./terminal/Terminal.svelte")}>
@@ -58,6 +64,7 @@ function close(name: DrawerName): void | false {
 .drawer {
   grid-template-columns: minmax(0, 1fr);
   height: clamp(230px, 38dvh, 480px);
+  max-height: 100%;
 }
 .drawer.pair {
   grid-template-columns: minmax(0, 65fr) minmax(0, 35fr);

@@ -109,5 +109,6 @@ export const stageEn = {
     heal: "Heal",
     healTitle: "Heal all links",
     legend: "Legend",
+    wholeHeadline: "The whole headline",
   },
 };

@@ -98,5 +98,6 @@ export const stageZh: typeof stageEn = {
     heal: "恢复网络",
     healTitle: "恢复所有连接",
     legend: "图例",
+    wholeHeadline: "完整的状态说明",
   },
 };
