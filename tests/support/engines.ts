@@ -11,6 +11,7 @@ import { findProgram, isFile } from "./programs.ts";
 export interface Tab {
   open(url: string): Promise<void>;
   reload(): Promise<void>;
+  resize(size: Readonly<Record<"width" | "height", number>>): Promise<void>;
   /** Runs a function in the page. Its arguments and its result are JSON. */
   evaluate<A extends unknown[], R>(run: (...args: A) => R, ...args: A): Promise<Awaited<R>>;
   /** Uncaught errors and console errors so far. */
@@ -70,6 +71,7 @@ async function startFirefox(home: string): Promise<Tab> {
   return {
     open: async (url) => void await page.goto(url),
     reload: async () => void await page.reload(),
+    resize: (size) => page.setViewport(size),
     evaluate: (run, ...args) => page.evaluate(callOf(run, args)),
     errors,
     close: () => browser.close(),
@@ -123,6 +125,7 @@ async function startWebKit(home: string): Promise<Tab> {
     return {
       open: (url) => driver.get(url),
       reload: () => driver.navigate().refresh(),
+      resize: async (size) => void await driver.manage().window().setRect(size),
       evaluate: (run, ...args) => driver.executeScript(`return ${callOf(run, args)}`),
       errors,
       close,

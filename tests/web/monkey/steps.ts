@@ -1,16 +1,27 @@
 /// <reference lib="dom" />
-// Chooses the monkey's next action.
+// Chooses the monkey's next action, by mouse, touch or keys.
 
 import type { Page } from "playwright-core";
 import type { Prng } from "#core/base/prng.ts";
+import { visitAnotherWindow } from "../../support/another_window.ts";
 import { type Control, controlsFor, type Use } from "./in_page.ts";
 
-export type Step = readonly [description: string, perform: () => Promise<unknown>];
+export interface Step {
+  readonly description: string;
+  perform(): Promise<unknown>;
+  /** Whether the visitor now steers by the keys, and expects a focus ring. Without it, that is as before. */
+  readonly wantsRing?: boolean;
+  /** Nothing may scroll. */
+  readonly staysPut?: boolean;
+}
 
 const KEYS = [
   ..."12345xxzideccgrrhbat,,,.nf[]]0svmkl?uuqp+-",
   ..."Space Enter Enter Escape Escape Tab ArrowLeft ArrowRight ArrowDown Shift+Digit2 Control+k".split(" "),
 ];
+const STEERING_KEYS = /^(Tab|Enter|Space|Arrow)/;
+/** What a user of the pointer presses in passing. */
+const IDLE_KEYS = ["Escape", "Escape", "Shift", "Alt", "Meta", "Control+c"];
 const TEXTS = [
   ..."| |0|-1|1|7|2.5|99999999999|1e308|50%|2+2+1|3+3+3|0+0|多数派|quorum|crash|put a 1|get a --prefix".split(
     "|",
@@ -18,57 +29,116 @@ const TEXTS = [
   ..."del a|watch a|txn|lease grant 10|member list|member remove 1|goreman run stop infra1".split("|"),
   "x".repeat(300),
 ];
-export const SCREENS = [[1366, 768], [1366, 768], [1920, 1080], [820, 1100], [390, 844], [320, 640], [
-  844,
-  390,
-]]
-  .map(([width, height]) => ({ width: width!, height: height! }));
+export const SCREENS = {
+  laptop: { width: 1366, height: 768 },
+  smallLaptop: { width: 1280, height: 720 },
+  desktop: { width: 1920, height: 1080 },
+  tablet: { width: 820, height: 1100 },
+  phone: { width: 390, height: 844 },
+  smallPhone: { width: 320, height: 640 },
+  landscape: { width: 844, height: 390 },
+  smallLandscape: { width: 740, height: 360 },
+} as const;
 
-export async function nextStep(page: Page, prng: Prng): Promise<Step> {
-  const { mouse, keyboard } = page, { width, height } = page.viewportSize()!;
-  const anywhere = () => ({ x: prng.below(width), y: prng.below(height) });
-  const drag = async (from: Pick<Control, "x" | "y">, to = anywhere()) => {
-    await mouse.move(from.x, from.y);
-    await mouse.down();
-    await mouse.move(to.x, to.y, { steps: 3 });
-    await mouse.up();
-  };
-  const dice = prng.below(100);
-  const use: Use | null = dice < 46 ? "click" : dice < 54 ? "type" : dice < 60 ? "drag" : null;
-  const control = use && pickWeighted(await page.evaluate(controlsFor, use), prng);
-  if (control) {
-    const { name, x, y } = control, text = prng.pick(TEXTS);
-    if (use === "drag") return [`drag "${name}"`, () => drag(control)];
-    if (use === "click") return [`click "${name}"`, () => click(page, control, prng)];
-    return [`type "${text.slice(0, 30)}" into "${name}"`, async () => {
-      await mouse.click(x, y, { clickCount: 3 });
-      await (text === "" ? keyboard.press("Delete") : keyboard.insertText(text));
-      await keyboard.press(prng.chance(700) ? "Enter" : "Tab");
-    }];
-  }
-  if (dice < 90) {
-    const keys = Array.from({ length: prng.pick([1, 1, 2, 5]) }, () => prng.pick(KEYS));
-    return [`press ${keys.join(" ")}`, async () => {
-      for (const key of keys) await keyboard.press(key);
-    }];
-  }
-  if (dice < 92) return ["stroke", () => drag(anywhere())];
-  if (dice < 95) return ["scroll", () => mouse.wheel(0, prng.pick([-700, 300, 500]))];
-  const screen = prng.pick(SCREENS);
-  if (dice < 97) return [`resize to ${screen.width}×${screen.height}`, () => page.setViewportSize(screen)];
-  return prng.pick<Step>([["back", () => page.goBack()], ["forward", () => page.goForward()], [
-    "reload",
-    () => page.reload(),
-  ]]);
+export interface Habits {
+  readonly hasTouch: boolean;
+  /** Never resizes the window, reloads or goes back. */
+  readonly isSettled: boolean;
 }
 
-async function click(page: Page, { x, y }: Control, prng: Prng): Promise<void> {
-  await page.mouse.click(x, y, {
-    button: prng.chance(50) ? "right" : "left",
-    clickCount: prng.chance(100) ? 2 : 1,
-  });
-  if (!await page.evaluate(() => document.activeElement?.matches("select"))) return;
-  for (const key of [prng.pick(["ArrowDown", "ArrowUp", "End"]), "Enter"]) await page.keyboard.press(key);
+export async function nextStep(page: Page, prng: Prng, habits: Habits): Promise<Step> {
+  const dice = prng.below(habits.isSettled ? 95 : 100);
+  const use: Use | null = dice < 46 ? "click" : dice < 51 ? "type" : dice < 56 ? "drag" : null;
+  const control = use && pickWeighted(await page.evaluate(controlsFor, use), prng);
+  if (control) {
+    if (use === "type") return typeInto(page, control, prng);
+    if (use === "drag") return drag(page, control, prng);
+    return habits.hasTouch && prng.chance(700) ? tap(page, control) : click(page, control, prng);
+  }
+  if (dice < 74) return pressKeys(page, prng);
+  if (dice < 88) return idle(page, prng);
+  if (dice < 90) return drag(page, { name: "the page", ...anywhere(page, prng) }, prng);
+  if (dice < 95) {
+    return { description: "scroll", perform: () => page.mouse.wheel(0, prng.pick([-700, 300, 500, 3000])) };
+  }
+  const screen = prng.pick(Object.values(SCREENS));
+  const description = `resize to ${screen.width}×${screen.height}`;
+  if (dice < 97) return { description, perform: () => page.setViewportSize(screen) };
+  return prng.pick<Step>([
+    { description: "back", perform: () => page.goBack() },
+    { description: "forward", perform: () => page.goForward() },
+    { description: "reload", perform: () => page.reload() },
+  ]);
+}
+
+function click(page: Page, { name, x, y }: Control, prng: Prng): Step {
+  const how = { button: prng.chance(50) ? "right" : "left", clickCount: prng.chance(100) ? 2 : 1 } as const;
+  const perform = async () => {
+    await page.mouse.click(x, y, how);
+    await chooseFromList(page, prng.pick(["ArrowDown", "ArrowUp", "End"]));
+  };
+  return { description: `click "${name}"`, perform, wantsRing: false };
+}
+
+function tap(page: Page, { name, x, y }: Control): Step {
+  const perform = async () => {
+    await page.touchscreen.tap(x, y);
+    await chooseFromList(page, "ArrowDown");
+  };
+  return { description: `tap "${name}"`, perform, wantsRing: false };
+}
+
+/** The browser's own list is beyond the reach of a simulated pointer. */
+async function chooseFromList(page: Page, key: string): Promise<void> {
+  if (!await page.evaluate(() => document.activeElement?.matches("select:open"))) return;
+  await page.keyboard.press(key);
+  await page.keyboard.press("Enter");
+}
+
+function typeInto({ mouse, keyboard }: Page, { name, x, y }: Control, prng: Prng): Step {
+  const [text, lastKey] = [prng.pick(TEXTS), prng.chance(700) ? "Enter" : "Tab"];
+  const perform = async () => {
+    await mouse.click(x, y, { clickCount: 3 });
+    await (text === "" ? keyboard.press("Delete") : keyboard.insertText(text));
+    await keyboard.press(lastKey);
+  };
+  return { description: `type "${text.slice(0, 30)}" into "${name}"`, perform, wantsRing: lastKey === "Tab" };
+}
+
+function drag(page: Page, from: Omit<Control, "weight">, prng: Prng): Step {
+  const to = anywhere(page, prng);
+  const perform = async () => {
+    await page.mouse.move(from.x, from.y);
+    await page.mouse.down();
+    await page.mouse.move(to.x, to.y, { steps: 3 });
+    await page.mouse.up();
+  };
+  return { description: `drag "${from.name}"`, perform, wantsRing: false };
+}
+
+function pressKeys({ keyboard }: Page, prng: Prng): Step {
+  const keys = Array.from({ length: prng.pick([1, 1, 2, 5]) }, () => prng.pick(KEYS));
+  const perform = async () => {
+    for (const key of keys) await keyboard.press(key);
+  };
+  const steers = keys.some((key) => STEERING_KEYS.test(key));
+  return { description: `press ${keys.join(" ")}`, perform, ...steers && { wantsRing: true } };
+}
+
+function idle(page: Page, prng: Prng): Step {
+  const key = prng.pick(IDLE_KEYS);
+  // Escape closes things, which can shorten the page.
+  if (key === "Escape") return { description: "press Escape", perform: () => page.keyboard.press(key) };
+  const perform = async () => {
+    await page.keyboard.press(key);
+    await visitAnotherWindow(page);
+  };
+  return { description: `press ${key}, and visit another window`, perform, staysPut: true };
+}
+
+function anywhere(page: Page, prng: Prng): Pick<Control, "x" | "y"> {
+  const { width, height } = page.viewportSize()!;
+  return { x: prng.below(width), y: prng.below(height) };
 }
 
 function pickWeighted(controls: readonly Control[], prng: Prng): Control | undefined {

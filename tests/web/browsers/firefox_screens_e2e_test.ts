@@ -1,0 +1,55 @@
+/// <reference lib="dom" />
+// Firefox sizes flex items and clamped text in its own way, so the first screens are checked there too.
+
+import assert from "node:assert/strict";
+import { rm } from "node:fs/promises";
+import { buildSite, serveFolder } from "../../support/browser.ts";
+import { ENGINES } from "../../support/engines.ts";
+import { install, reportSkipped } from "../../support/skipped.ts";
+import { has } from "../../support/tools.ts";
+import { SCREEN_CHECKS } from "../monkey/screen_faults.ts";
+import { SCREENS } from "../monkey/steps.ts";
+
+/** Each address, with a part that is drawn late. */
+const FIRST_SCREENS = {
+  "run?n=3&s=7c1f&at=1500": "[data-tool=read]",
+  "learn/meet-the-crew/crash": "[data-option]",
+  "lab": "[data-tolerance]",
+};
+const VISITS = [["en", SCREENS.laptop], ["zh", SCREENS.landscape], ["en", SCREENS.phone]] as const;
+
+const firefox = ENGINES.find(({ name }) => name === "Firefox")!;
+const missing = firefox.programs.filter((program) => !has(program));
+if (missing.length > 0) reportSkipped(firefox.name, install(...missing));
+
+Deno.test("in Firefox, nothing on the first screens is covered or cut", {
+  ignore: missing.length > 0,
+  sanitizeOps: false,
+  sanitizeResources: false,
+}, async () => {
+  await using cleanup = new AsyncDisposableStack();
+  const [home, site] = [await Deno.makeTempDir(), await buildSite("site")];
+  cleanup.defer(() => Deno.remove(site, { recursive: true }));
+  cleanup.defer(() => rm(home, { recursive: true, force: true, maxRetries: 5 }));
+  const server = cleanup.adopt(serveFolder(site), (server) => server.close());
+  const tab = cleanup.adopt(await firefox.start(home), (tab) => tab.close());
+
+  const faults: string[] = [];
+  for (const [language, screen] of VISITS) {
+    await tab.resize(screen);
+    for (const [address, part] of Object.entries(FIRST_SCREENS)) {
+      await tab.open(`${server.url}?lang=${language}#/${address}`);
+      await tab.evaluate(drawn, part);
+      const found = (await Promise.all(SCREEN_CHECKS.map((check) => tab.evaluate(check)))).flat();
+      faults.push(...found.map((fault) => `${address}, ${screen.width} px, ${language}: ${fault}`));
+    }
+  }
+
+  assert.deepEqual(faults, []);
+});
+
+/** Runs in the page. */
+async function drawn(part: string): Promise<void> {
+  while (document.querySelector(part) === null) await new Promise(requestAnimationFrame);
+  for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+}

@@ -1,0 +1,175 @@
+/// <reference lib="dom" />
+// The headline keeps to its room whatever it says, and the members to theirs.
+
+import assert from "node:assert/strict";
+import type { Page } from "playwright-core";
+import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
+import { browserTest, newVisitor } from "../../support/browser.ts";
+import { headlineOf } from "../../support/page_parts.ts";
+import { expect } from "../../support/shown.ts";
+import { openRun, waitForAllMembers } from "../../support/watch_steps.ts";
+import { SCREEN_CHECKS } from "../monkey/screen_faults.ts";
+import { SCREENS } from "../monkey/steps.ts";
+
+declare const flotilla: FlotillaConsole;
+
+const { landscape, phone, smallLandscape, smallLaptop, smallPhone, tablet } = SCREENS;
+const WINDOWS = [
+  smallLaptop,
+  tablet,
+  { width: 932, height: 430 },
+  landscape,
+  smallLandscape,
+  phone,
+  smallPhone,
+];
+const CLUSTERS = [["n=3", "en-US"], ["n=9", "en-US"], ["n=9", "zh-CN"], ["sites=3+3+3", "zh-CN"]] as const;
+
+for (const [cluster, locale] of CLUSTERS) {
+  browserTest(`a partition moves and covers nothing: ${cluster}, ${locale}`, "blank", async ({ url }) => {
+    await using context = await newVisitor({ locale, hasTouch: true });
+    const page = await context.newPage();
+    await openCluster(page, `${url}#/run?${cluster}&s=7c1f`);
+    const before = await onEveryScreen(page, () => page.evaluate(placesOfParts));
+
+    await splitAndVote(page);
+
+    assert.deepEqual(await onEveryScreen(page, () => faultsOf(page)), []);
+    assert.deepEqual(await onEveryScreen(page, () => page.evaluate(placesOfParts)), before);
+    await page.setViewportSize(smallLaptop);
+    await page.keyboard.press("l");
+    await page.locator(".drawer .pane > :not(.wait)").first().waitFor();
+    assert.deepEqual(await onEveryScreen(page, () => faultsOf(page)), [], "with a drawer");
+  });
+}
+
+browserTest("in landscape, a tap on Write writes during a partition", "blank", async ({ url }) => {
+  await using context = await newVisitor({ viewport: landscape, hasTouch: true });
+  const page = await context.newPage();
+  await openCluster(page, `${url}#/run?n=3&s=7c1f`);
+  await splitAndVote(page);
+  const { x, y, width, height } = (await page.locator("[data-tool=write]").boundingBox())!;
+
+  await page.touchscreen.tap(x + width / 2, y + height / 2);
+
+  await page.getByText(/^You wrote x=1/).waitFor();
+});
+
+browserTest("a headline that is cut opens whole, and one that fits has no button", "blank", async (test) => {
+  const { page, url } = test;
+  const more = page.getByRole("button", { name: "The whole headline" });
+  await openCluster(page, `${url}#/run?n=3&s=7c1f`);
+  await page.keyboard.press("i");
+  await expect(headlineOf(page)).toContainText("cannot commit anything");
+  await expect(more).toHaveCount(0);
+
+  await page.setViewportSize(smallPhone);
+  await more.press("Enter");
+
+  const whole = page.getByRole("dialog", { name: "The whole headline" });
+  await expect(whole.getByText(/only one side can have it\.$/)).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press("Escape");
+  await expect(more).toBeFocused();
+});
+
+browserTest(
+  "the top bar ends its sentence when sites have lost their quorum",
+  "blank",
+  async ({ page, url }) => {
+    await page.setViewportSize(smallLaptop);
+    await openCluster(page, `${url}#/run?sites=2+2+1&s=7c1f`);
+
+    for (const name of ["infra1", "infra2", "infra3"]) {
+      await page.evaluate(
+        (name) => flotilla.crash(name),
+        name,
+      );
+    }
+
+    await page.locator("[data-quorum=lost]").waitFor();
+    assert.deepEqual(await faultsOf(page), []);
+  },
+);
+
+browserTest("a notice, and the runs of a branch, cover no control", "blank", async ({ url }) => {
+  await using context = await newVisitor({ hasTouch: true });
+  const page = await context.newPage();
+  await openRun(page, url);
+  await page.evaluate(() => flotilla.pauseClock());
+  await page.keyboard.press("f");
+  await page.locator("[data-lane]").first().waitFor();
+
+  await page.keyboard.press("b");
+
+  await page.locator("[data-notice]").waitFor();
+  assert.deepEqual(await onEveryScreen(page, () => faultsOf(page)), []);
+});
+
+browserTest("in a short window, the terminal opens in view", "blank", async ({ page, url }) => {
+  await page.setViewportSize(landscape);
+  await openRun(page, url);
+
+  await page.locator("[data-drawer=terminal]").click();
+
+  await expect(page.locator("#terminal-line")).toBeInViewport();
+});
+
+/** Opens a simulated cluster, and pauses it once it has a leader. */
+async function openCluster(page: Page, address: string): Promise<void> {
+  await page.goto(address);
+  await page.waitForFunction(() => flotilla.run().kind === "run");
+  await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
+  await waitForAllMembers(page);
+  await page.evaluate(() => (flotilla.pauseClock(), flotilla.speed("auto")));
+}
+
+/** Cuts off the leader with a minority, and pauses in the election. The headline is then at its longest. */
+async function splitAndVote(page: Page): Promise<void> {
+  await page.evaluate(async () => {
+    const [names, leader] = [flotilla.members().map(({ name }) => name), flotilla.leader()!];
+    const few = [leader, ...names.filter((name) => name !== leader)].slice(0, names.length >> 1);
+    const many = names.filter((name) => !few.includes(name));
+    await Promise.all(few.flatMap((a) => many.map((b) => flotilla.cut(a, b))));
+  });
+  await page.keyboard.press("a");
+  await page.evaluate(() => (flotilla.speed(1 / 16), flotilla.resumeClock()));
+  await page.waitForFunction(
+    (leader) =>
+      flotilla.members().some(({ name, role }) => name !== leader && /^(candidate|leader)$/.test(role)) &&
+      (flotilla.pauseClock(), true),
+    await page.evaluate(() => flotilla.leader()),
+  );
+}
+
+async function onEveryScreen(page: Page, look: () => Promise<readonly string[]>): Promise<readonly string[]> {
+  const found: string[] = [];
+  for (const size of WINDOWS) {
+    await page.setViewportSize(size);
+    await page.locator(size.width < 800 ? ".phone" : ".centre").waitFor();
+    await page.waitForFunction(() =>
+      document.querySelectorAll(".stage [data-member]").length === flotilla.members().length
+    );
+    await drawn(page);
+    found.push(...(await look()).map((line) => `${size.width}×${size.height}: ${line}`));
+  }
+  return found;
+}
+
+async function faultsOf(page: Page): Promise<readonly string[]> {
+  return (await Promise.all(SCREEN_CHECKS.map((check) => page.evaluate(check)))).flat();
+}
+
+/** The effects of a changed size are drawn by the second frame. */
+function drawn(page: Page): Promise<void> {
+  return page.evaluate(async () => {
+    for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
+  });
+}
+
+/** Runs in the page. */
+function placesOfParts(): string[] {
+  return [".stage", ".actions"].map((part) => {
+    const { top, bottom } = document.querySelector(part)!.getBoundingClientRect();
+    return `${part} from ${top} to ${bottom}`;
+  });
+}

@@ -1,0 +1,26 @@
+// A few short random visits to the main pages, for every change. monkey_e2e_test.ts has the longer ones.
+
+import assert from "node:assert/strict";
+import { browserTest } from "../../support/browser.ts";
+import { runMonkey } from "./monkey.ts";
+import { SCREENS } from "./steps.ts";
+
+const VISITS = [
+  { home: "run?n=3&s=7c1f&at=1500", screen: SCREENS.landscape, locale: "en-US", hasTouch: true },
+  { home: "run?n=9&s=7c1f&at=1500", screen: SCREENS.smallLaptop, locale: "zh-CN", hasTouch: false },
+  { home: "learn/meet-the-crew", screen: SCREENS.phone, locale: "zh-CN", hasTouch: true },
+  { home: "lab", screen: SCREENS.smallLandscape, locale: "en-US", hasTouch: true },
+];
+
+for (const [at, visit] of VISITS.entries()) {
+  const { home, screen: { width, height }, locale } = visit;
+  browserTest(
+    `nothing is covered, cut or moved at ${home}, ${width}×${height}, ${locale}`,
+    "blank",
+    async (test) => {
+      const faults = await runMonkey(test.url, { ...visit, seed: at + 1, stepCount: 30, isSettled: true });
+
+      assert.deepEqual(faults, []);
+    },
+  );
+}
