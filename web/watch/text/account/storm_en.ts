@@ -105,7 +105,9 @@ function figures(failure: ElectionFailure): string {
     lost: ({ lostCount, askedCount }) =>
       `Of ${askedCount} requests for a vote, ${lostCount} were lost, or their replies were.`,
     together: ({ apartMs, delayMs }) =>
-      `Two ran out ${apartMs} ms apart, and a request for a vote arrived only after ${delayMs} ms.`,
+      `Two timers ran out ${
+        apartMs === 0 ? "at once" : `${apartMs} ms apart`
+      }, and a request for a vote arrived only after ${delayMs} ms.`,
     behind: ({ candidate, voter }) =>
       `A candidate’s log ended at entry ${candidate.index} of term ${candidate.term}, and a voter’s at entry ${voter.index} of term ${voter.term}.`,
   }, failure);

@@ -95,7 +95,9 @@ function figures(failure: ElectionFailure): string {
     lost: ({ lostCount, askedCount }) =>
       `${askedCount} 个投票请求中，${B}有 ${lostCount} 个的请求或响应丢失了。`,
     together: ({ apartMs, delayMs }) =>
-      `两个计时器到期只差 ${apartMs} 毫秒，${B}而投票请求 ${delayMs} 毫秒后才送达。`,
+      `两个计时器${
+        apartMs === 0 ? "同时到期" : `到期只差 ${apartMs} 毫秒`
+      }，${B}而投票请求 ${delayMs} 毫秒后才送达。`,
     behind: ({ candidate, voter }) =>
       `候选者的日志止于${B}任期 ${candidate.term} 的第 ${candidate.index} 条，${B}投票者的止于${B}任期 ${voter.term} 的第 ${voter.index} 条。`,
   }, failure);
