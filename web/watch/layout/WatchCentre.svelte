@@ -80,10 +80,9 @@ const form = $derived.by((): StageForm => {
   --sides-size: var(--t-head);
   --headline-height: 100px;
   flex: 1;
-  grid-template: "state state" auto "stage log" minmax(150px, 1fr) "actions actions" auto / minmax(
-      0,
-      1fr
-    ) 54%;
+  grid-template:
+    "state state" auto "stage log" minmax(150px, 1fr) "actions actions" auto / minmax(0, 1fr)
+    54%;
 }
 .intro {
   grid-template: "stage" minmax(0, 1fr) / minmax(0, 1fr);
