@@ -115,7 +115,7 @@ export const en = {
     clocksNote: { teaching: ": easy to watch", etcd: ", as in etcd" },
     timeouts: (range: readonly number[], isSeconds: boolean) =>
       `${range.join(" to ")} ${isSeconds ? "s" : "ms"}`,
-    ownClock: (timeouts: string) => `a timeout of ${timeouts}`,
+    ownClock: (timeouts: string) => `${timeouts} timeouts`,
     rulesAsk: (rules: string) => `Start a new cluster (${rules})?`,
     startOver: "Start over",
     keep: "Keep this one",

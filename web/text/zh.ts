@@ -109,7 +109,7 @@ export const zh: Strings = {
     clocksTitle: (heartbeatMs, timeouts) => `每 ${heartbeatMs} 毫秒一次心跳，选举超时 ${timeouts}`,
     clocksNote: { teaching: "：便于观看", etcd: "，与 etcd 相同" },
     timeouts: (range, isSeconds) => `${range.join(" 到 ")} ${isSeconds ? "秒" : "毫秒"}`,
-    ownClock: (timeouts) => `选举超时 ${timeouts}`,
+    ownClock: (timeouts) => `超时 ${timeouts}`,
     rulesAsk: (rules) => `按“${rules}”新建集群？`,
     startOver: "重新开始",
     keep: "保留现有的",
