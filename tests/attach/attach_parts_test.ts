@@ -261,18 +261,33 @@ Deno.test("the p99 of syncs follows the latest window, and ignores a stray slow 
 
 Deno.test("the newest term determines the leader; a member in a newer term without a leader is believed", () => {
   assert.deepEqual(
-    leadershipOf([statusOf("a", { term: 3, leader: "a" }), statusOf("b", { term: 4, leader: "b" })]),
+    leadershipOf([statusOf("a", { term: 3, leader: "a" }), statusOf("b", { term: 4, leader: "b" })], 2),
     {
       id: "b",
       term: 4,
     },
   );
-  assert.equal(leadershipOf([statusOf("a", { term: 3 }), statusOf("b", { term: 4, leader: null })]), null);
+  assert.equal(leadershipOf([statusOf("a", { term: 3 }), statusOf("b", { term: 4, leader: null })], 2), null);
   assert.deepEqual(
-    leadershipOf([statusOf("a", { term: 3 }), statusOf("b", { term: 3, leader: null })])?.id,
+    leadershipOf([statusOf("a", { term: 3 }), statusOf("b", { term: 3, leader: null })], 2)?.id,
     "a",
   );
-  assert.equal(leadershipOf([]), null);
+  assert.equal(leadershipOf([], 2), null);
+});
+
+Deno.test("a leader that a quorum still follows outlasts a cut-off member's newer term", () => {
+  const [a, b] = ["a", "b"].map((id) => statusOf(id, { term: 3, leader: "a" }));
+  const cutOff = statusOf("c", { term: 9, leader: null });
+
+  assert.deepEqual(leadershipOf([a, b, cutOff], 2), { id: "a", term: 3 });
+  assert.equal(leadershipOf([a, b, cutOff], 3), null, "two of five");
+  assert.equal(leadershipOf([a, a, cutOff], 2), null, "two addresses of one member");
+  assert.equal(leadershipOf([a, { ...b, isLearner: true }, cutOff], 2), null, "a learner");
+  assert.equal(
+    leadershipOf([b, statusOf("d", { term: 3, leader: "a" }), cutOff], 2),
+    null,
+    "a silent leader",
+  );
 });
 
 Deno.test("the event list reports each change once, and no member that was there from the start", () => {

@@ -90,8 +90,9 @@ export class Attachment {
     this.endpoints.filter((watch) => !this.own.includes(watch)),
   );
   readonly nodes: readonly AttachedNode[] = $derived(nodesOf(this.members, this.own));
+  readonly quorum = $derived(countVoters(this.nodes));
   readonly leader: Leadership | null = $derived(
-    leadershipOf(this.own.filter(({ answers }) => answers).map(({ status }) => status!)),
+    leadershipOf(this.own.filter(({ answers }) => answers).map(({ status }) => status!), this.quorum.needed),
   );
   /** Recent votes, from the members with a trace stream. */
   readonly ballots: readonly Ballot[] = $derived(this.own.flatMap(({ trace }) => trace?.ballots ?? []));
@@ -101,7 +102,6 @@ export class Attachment {
       this.own.flatMap(({ trace }) => trace?.glance ? [{ by: trace.glance.id, rates: trace.rates }] : []),
     ),
   );
-  readonly quorum = $derived(countVoters(this.nodes));
   readonly #answering: readonly EndpointWatch[] = $derived(this.own.filter(({ answers }) => answers));
   readonly #leading: EndpointWatch | undefined = $derived(
     this.#answering.find(({ status }) => status!.header.memberId === this.leader?.id),

@@ -1,7 +1,13 @@
 // Summarizes an attached cluster as plain data, from which all advice is computed.
 
 import { majorityOf } from "#core/member/raft/quorum.ts";
-import { type EndpointReading, leadershipOf, nodesOf, type NodeState } from "../connection/attached_nodes.ts";
+import {
+  countVoters,
+  type EndpointReading,
+  leadershipOf,
+  nodesOf,
+  type NodeState,
+} from "../connection/attached_nodes.ts";
 import { type Endpoint, readEndpoint } from "../connection/endpoints.ts";
 import type { MemberMetrics } from "../connection/member_figures.ts";
 import type { HexId, ListedMember, Status } from "../connection/responses.ts";
@@ -64,7 +70,7 @@ export function situationOf({ listed, readings, foreign, user, hasRunner = false
     const figures = status === null ? null : reading!.figures;
     return [{ ...member, label: name, state, endpoint: reading?.endpoint ?? null, status, figures }];
   });
-  const leader = leadershipOf(statuses)?.id ?? null;
+  const leader = leadershipOf(statuses, countVoters(nodes).needed)?.id ?? null;
   const voters = members.filter(({ isLearner }) => !isLearner);
   const working = voters.filter(isAnswering).filter(({ status }) =>
     leader !== null && status.leader === leader

@@ -128,14 +128,24 @@ export interface Leadership {
   readonly term: number;
 }
 
-/** The leader that is reported with the newest term; null where no member reports one. */
-export function leadershipOf(statuses: readonly Status[]): Leadership | null {
+/**
+ * The leader that is reported with the newest term; null where no member reports one.
+ * @param quorum the number of voters that a commit needs.
+ */
+export function leadershipOf(statuses: readonly Status[], quorum: number): Leadership | null {
   let newest: Leadership | null = null;
   for (const { leader, term } of statuses) {
     if (leader !== null && (newest === null || term > newest.term)) newest = { id: leader, term };
   }
   if (newest === null) return null;
   const { id, term } = newest;
+  // Without PreVote, a member that is cut off raises its term, while the others keep their leader.
+  const following = statuses.filter((status) =>
+    status.leader === id && status.term === term && !status.isLearner
+  );
+  const followerIds = new Set(following.map(({ header }) => header.memberId));
+  if (followerIds.has(id) && followerIds.size >= quorum) return newest;
+
   const leaderless = statuses.filter((status) => status.leader === null && status.term >= term);
   // A learner has no election timer, so it keeps naming a leader that is long gone.
   const isNamedByVoter = statuses.some(({ leader, isLearner }) => leader === id && !isLearner);

@@ -10,7 +10,7 @@ import type { ObservedEvent, Reading } from "./observed_events.ts";
 
 export interface TimedReading extends Reading {
   /** Of the members that respond. */
-  readonly statuses: readonly Pick<Status, "leader" | "term" | "isLearner">[];
+  readonly statuses: readonly Pick<Status, "term">[];
   /** The members report this often. */
   readonly lagMs: number;
   lastHeardMs(id: HexId): number;
@@ -41,8 +41,7 @@ export class LeaderlessClock {
   #terms: { readonly first: number; readonly newest: number; readonly sinceMs: number } | null = null;
 
   /** @returns news of a run of terms without a leader. */
-  take(polled: TimedReading, nowMs: number): ObservedEvent | null {
-    const reading = { ...polled, leader: polled.leader ?? leaderOfQuorum(polled) };
+  take(reading: TimedReading, nowMs: number): ObservedEvent | null {
     const { leader, nodes } = reading;
     if (!nodes.some(({ state }) => state === "answers")) return null;
     const wasBlind = nowMs - this.#heardAtMs > BLIND_MS_MAX;
@@ -101,16 +100,6 @@ export class LeaderlessClock {
     if (term - first < STORM_COUNT_MIN) return null;
     return { kind: "failedTerms", words: [first, term - 1, nowMs - sinceMs].map(String) };
   }
-}
-
-/** Without PreVote, a member that is cut off raises its term, while the others keep their leader. */
-function leaderOfQuorum({ nodes, statuses }: TimedReading): Leadership | null {
-  const voters = statuses.filter(({ isLearner }) => !isLearner);
-  const named = voters.find(({ leader, term }) =>
-    leader !== null &&
-    voters.filter((one) => one.leader === leader && one.term === term).length >= countVoters(nodes).needed
-  );
-  return named ? { id: named.leader!, term: named.term } : null;
 }
 
 /** Cuts name their members. */
