@@ -70,7 +70,7 @@ browserTest(
     const before = await places();
 
     // In this window the explanation ends at the bottom of the list, and a replay makes it a line longer.
-    await page.setViewportSize({ width: 1280, height: 560 });
+    await page.setViewportSize({ width: 1280, height: 620 });
     await press(page, "Crash the leader");
     const won = accountOf(page).locator("[data-section=crash] li", { hasText: / won / }).first();
     await won.getByRole("button", { name: "Why?" }).click();

@@ -7,7 +7,7 @@ import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { browserTest, newVisitor } from "../../support/browser.ts";
 import { headlineOf } from "../../support/page_parts.ts";
 import { expect } from "../../support/shown.ts";
-import { openRun, waitForAllMembers } from "../../support/watch_steps.ts";
+import { openPlayground, openRun, waitForAllMembers } from "../../support/watch_steps.ts";
 import { SCREEN_CHECKS } from "../monkey/screen_faults.ts";
 import { SCREENS } from "../monkey/steps.ts";
 
@@ -112,6 +112,32 @@ browserTest("in a short window, the terminal opens in view", "blank", async ({ p
   await page.locator("[data-drawer=terminal]").click();
 
   await expect(page.locator("#terminal-line")).toBeInViewport();
+});
+
+browserTest("on small screens, Share, a story and a lesson are whole", "site", async ({ page, url }) => {
+  const faults: string[] = [];
+  const look = async (part: string) => {
+    await page.locator(part).waitFor();
+    await drawn(page);
+    faults.push(...await faultsOf(page));
+  };
+  await openPlayground(page);
+  await page.setViewportSize(smallLandscape);
+  await page.getByRole("button", { name: /^Share/ }).click();
+  await look("[data-run-link]");
+  await page.keyboard.press("Escape");
+
+  await page.setViewportSize(landscape);
+  await page.locator(".centre [data-tool=cluster]").click();
+  await page.getByRole("menuitem", { name: "A partition, step by step" }).click();
+  await look(".centre:not(:has([data-headline]))");
+
+  await page.setViewportSize(smallPhone);
+  await page.goto(`${url}#/learn/meet-the-crew/crash`);
+  await page.locator("[data-explains]").first().click();
+  await look("[data-lesson] aside");
+
+  assert.deepEqual(faults, []);
 });
 
 /** Opens a simulated cluster, and pauses it once it has a leader. */

@@ -9,6 +9,8 @@ export interface Control {
   readonly y: number;
   /** Its share of the monkey's attention. */
   readonly weight: number;
+  /** It leads somewhere, opens something, or steps to rows of the log that may be out of view. */
+  readonly mayScroll: boolean;
 }
 
 /** The controls that a pointer can reach now, found by their explicit or implicit role. */
@@ -29,7 +31,9 @@ export function controlsFor(use: Use): Control[] {
       40,
     );
     const weight = element.closest("[role=menu], dialog, .primary") ? 30 : isLink ? 1 : 5;
-    return [{ name, x, y, weight }];
+    const mayScroll = isLink ||
+      element.matches("[role=option], [aria-expanded], nav *, footer *, [data-chapter]");
+    return [{ name, x, y, weight, mayScroll }];
   });
 }
 

@@ -8,7 +8,7 @@ import { verbatim } from "#core/base/reason.ts";
 import { withDeadline } from "#workers/browser/deadline.ts";
 import { listenForComplaints, newVisitor } from "../../support/browser.ts";
 import { fenceIn, visibleFaults } from "./in_page.ts";
-import { SCREEN_CHECKS, scrollPositions, shownRing } from "./screen_faults.ts";
+import { SCREEN_CHECKS, scrollPositions, shownContent, shownRing } from "./screen_faults.ts";
 import { type Habits, nextStep, SCREENS, type Step } from "./steps.ts";
 
 export interface Visit extends Habits {
@@ -108,12 +108,20 @@ function randomVisit(seed: number, prng: Prng): Visit {
 
 /** @returns a scroll that the step did not ask for. */
 async function perform(page: Page, step: Step): Promise<readonly string[]> {
-  if (!step.staysPut) return await step.perform(), [];
-  await settle(page);
-  const before = await page.evaluate(scrollPositions);
+  if (!step.staysPut || !MAIN_PAGES.test(page.url())) {
+    await step.perform();
+    return [];
+  }
+  const look = async () => {
+    const scroll = await page.evaluate(scrollPositions);
+    return { scroll, content: await page.evaluate(shownContent) };
+  };
+  await page.locator("[data-navigating]").waitFor({ state: "detached" });
+  const before = await look();
   await step.perform();
-  const after = await page.evaluate(scrollPositions);
-  return after === before ? [] : [`scrolled from ${before} to ${after}`];
+  const after = await look();
+  const hasMoved = after.scroll !== before.scroll && after.content === before.content;
+  return hasMoved ? [`scrolled from ${before.scroll} to ${after.scroll}`] : [];
 }
 
 /** The page gets a few frames to catch up with a new address or size. */

@@ -1,15 +1,15 @@
-// Random visitors: four short visits in `all`, and 10,000 actions in `soak`. `deno task wander` tries others.
+// Random visitors: eight visits in `all`, and 10,000 actions in `soak`. `deno task wander` tries others.
 
 import assert from "node:assert/strict";
 import { browserTest } from "../../support/browser.ts";
 import { IS_LONG_FORM } from "../../support/long_form.ts";
 import { runMonkey } from "./monkey.ts";
 
-const [visitorCount, stepCount] = IS_LONG_FORM ? [50, 200] : [4, 50];
+const [visitorCount, stepCount] = IS_LONG_FORM ? [50, 200] : [8, 100];
 
 for (let seed = 1; seed <= visitorCount; seed++) {
   browserTest(
-    `random actions cause no exception and no false violation, seed ${seed}`,
+    `random actions cause no exception, false violation or fault of the screen, seed ${seed}`,
     "blank",
     async ({ url }) => {
       assert.deepEqual(await runMonkey(url, { seed, stepCount }), []);

@@ -161,3 +161,9 @@ export async function scrollPositions(): Promise<string> {
     if (read() === before) return before;
   }
 }
+
+/** The address, and the lengths of the parts that `scrollPositions` reads. */
+export function shownContent(): string {
+  const parts = document.querySelectorAll("html, body, #app, main, .page-layout, .centre, [data-lesson]");
+  return [location.hash, ...[...parts].map((one) => one.scrollHeight - one.clientHeight)].join();
+}

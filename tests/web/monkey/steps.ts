@@ -11,7 +11,7 @@ export interface Step {
   perform(): Promise<unknown>;
   /** Whether the visitor now steers by the keys, and expects a focus ring. Without it, that is as before. */
   readonly wantsRing?: boolean;
-  /** Nothing may scroll. */
+  /** Nothing may scroll, unless the step has changed the address or the length of the page. */
   readonly staysPut?: boolean;
 }
 
@@ -71,21 +71,21 @@ export async function nextStep(page: Page, prng: Prng, habits: Habits): Promise<
   ]);
 }
 
-function click(page: Page, { name, x, y }: Control, prng: Prng): Step {
+function click(page: Page, { name, x, y, mayScroll }: Control, prng: Prng): Step {
   const how = { button: prng.chance(50) ? "right" : "left", clickCount: prng.chance(100) ? 2 : 1 } as const;
   const perform = async () => {
     await page.mouse.click(x, y, how);
     await chooseFromList(page, prng.pick(["ArrowDown", "ArrowUp", "End"]));
   };
-  return { description: `click "${name}"`, perform, wantsRing: false };
+  return { description: `click "${name}"`, perform, wantsRing: false, staysPut: !mayScroll };
 }
 
-function tap(page: Page, { name, x, y }: Control): Step {
+function tap(page: Page, { name, x, y, mayScroll }: Control): Step {
   const perform = async () => {
     await page.touchscreen.tap(x, y);
     await chooseFromList(page, "ArrowDown");
   };
-  return { description: `tap "${name}"`, perform, wantsRing: false };
+  return { description: `tap "${name}"`, perform, wantsRing: false, staysPut: !mayScroll };
 }
 
 /** The browser's own list is beyond the reach of a simulated pointer. */
@@ -105,7 +105,7 @@ function typeInto({ mouse, keyboard }: Page, { name, x, y }: Control, prng: Prng
   return { description: `type "${text.slice(0, 30)}" into "${name}"`, perform, wantsRing: lastKey === "Tab" };
 }
 
-function drag(page: Page, from: Omit<Control, "weight">, prng: Prng): Step {
+function drag(page: Page, from: Pick<Control, "name" | "x" | "y">, prng: Prng): Step {
   const to = anywhere(page, prng);
   const perform = async () => {
     await page.mouse.move(from.x, from.y);
@@ -127,13 +127,12 @@ function pressKeys({ keyboard }: Page, prng: Prng): Step {
 
 function idle(page: Page, prng: Prng): Step {
   const key = prng.pick(IDLE_KEYS);
-  // Escape closes things, which can shorten the page.
-  if (key === "Escape") return { description: "press Escape", perform: () => page.keyboard.press(key) };
   const perform = async () => {
     await page.keyboard.press(key);
-    await visitAnotherWindow(page);
+    if (key !== "Escape") await visitAnotherWindow(page);
   };
-  return { description: `press ${key}, and visit another window`, perform, staysPut: true };
+  const description = key === "Escape" ? "press Escape" : `press ${key}, and visit another window`;
+  return { description, perform, staysPut: true };
 }
 
 function anywhere(page: Page, prng: Prng): Pick<Control, "x" | "y"> {

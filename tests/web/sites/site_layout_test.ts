@@ -7,6 +7,9 @@ const MILESTONES: readonly StageBox[] = [
   { form: "large", width: 452, height: 430, taken: STAGE_EDGES },
   { form: "phone", width: 390, height: 400 },
   { form: "embed", width: 440, height: 340 },
+  { form: "strip", width: 450, height: 150, taken: STAGE_EDGES },
+  { form: "strip", width: 250, height: 150, taken: STAGE_EDGES },
+  { form: "phone", width: 234, height: 220 },
 ];
 
 /** Every way to put at most this many members into so many sites. */

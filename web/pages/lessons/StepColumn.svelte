@@ -250,6 +250,14 @@ form :global(.minor:hover) {
   .unfolded {
     height: 55dvh;
   }
+  /* Beside the playground, the whole lesson scrolls. */
+  :global(.docked) .room {
+    flex: 1 0 auto;
+    height: auto;
+  }
+  :global(.docked) .asks::before {
+    content: none;
+  }
   :global(.flows) .room {
     height: auto;
   }

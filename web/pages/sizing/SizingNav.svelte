@@ -23,7 +23,7 @@ const links = $derived([
 ] as const);
 </script>
 
-<nav class="hstack gap-8 size-md nowrap" style:line-height="44px" aria-label={WORDS[language].label}>
+<nav class="relative hstack gap-8 size-md nowrap" style:line-height="44px" aria-label={WORDS[language].label}>
   {#each links as [name, href], index (name)}
     {#if index > 0}<span class="muted" aria-hidden="true">·</span>{/if}
     {#if name === current}<b aria-current="true">{WORDS[language][name]}</b>

@@ -496,6 +496,13 @@ footer > :global(.transport) {
   .phone:has(> .under > :global(*)) .two-rows > :global(.events) {
     grid-area: auto;
   }
+  /* Share's popover is wider than the stage, at whose edge its button is. */
+  .ways :global(.float.popover) {
+    position: fixed;
+    inset: auto auto var(--s-8) var(--s-8);
+    max-height: calc(100dvh - var(--s-16));
+    overflow-y: auto;
+  }
   /* The first chapter leads to the start, too. */
   .ways > :global(p) {
     display: none;

@@ -96,7 +96,7 @@ const form = $derived.by((): StageForm => {
 }
 .flat {
   grid-template:
-    "stage state" auto "stage actions" minmax(100px, max-content)
+    "stage state" 120px "stage actions" minmax(100px, max-content)
     "log log" var(--log-height) "legend legend" auto / minmax(0, 1fr) 330px;
   overflow-y: auto;
 }
@@ -133,6 +133,10 @@ const form = $derived.by((): StageForm => {
   grid-area: 1 / 1 / 3 / -1;
   place-self: start end;
   margin: var(--s-12);
+}
+/* A story has its words and its button in the column. */
+.flat:not(:has(> .state)) > :global(.stage) {
+  grid-column: 1 / -1;
 }
 .flat .legend-button {
   grid-area: legend;
