@@ -112,6 +112,25 @@ browserTest("Page Down scrolls a list that Tab has reached", "blank", async ({ p
   await expect(page.locator("[data-clock=running]")).toBeVisible();
 });
 
+browserTest(
+  "a drag that is released off the stage leaves no member on the pointer",
+  "blank",
+  async (test) => {
+    const { page, url } = test;
+    await openRun(page, url);
+    const stage = (await page.locator(".stage").boundingBox())!;
+    await page.locator("[data-member=infra1]").hover();
+    await page.mouse.down();
+    await page.mouse.move(stage.x - 100, stage.y);
+    await page.mouse.up();
+
+    await page.mouse.move(stage.x + 5, stage.y + 5);
+
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    assert.equal(await page.locator(".stage").getByText("Isolate").count(), 0);
+  },
+);
+
 const PLACES = [["sizing/", "main figure button"], ["#/lab", "[data-tolerance] button"]] as const;
 
 for (const [address, control] of PLACES) {

@@ -289,3 +289,18 @@ function read(
     response: ok(result),
   });
 }
+
+Deno.test("in the past, an outage ends at the playhead, and a later one is not shown", () => {
+  const leaders = [A, null, A, null].map((id, at) => ({ atMs: at * 10_000, id }));
+
+  const { outages } = measure({
+    nowMs: 12_000,
+    startMs: 0,
+    leaders,
+    flights: [],
+    operations: [],
+    events: [],
+  });
+
+  assert.deepEqual(outages, [[2, 0]]);
+});

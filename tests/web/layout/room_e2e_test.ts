@@ -47,7 +47,9 @@ browserTest("in landscape, a tap on Write writes during a partition", "blank", a
   await using context = await newVisitor({ viewport: landscape, hasTouch: true });
   const page = await context.newPage();
   await openCluster(page, `${url}#/run?n=3&s=7c1f`);
-  await splitAndVote(page);
+  await page.keyboard.press("i");
+  await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
+  await expect(headlineOf(page)).toContainText("carry on");
   const { x, y, width, height } = (await page.locator("[data-tool=write]").boundingBox())!;
 
   await page.touchscreen.tap(x + width / 2, y + height / 2);

@@ -80,6 +80,8 @@ const isFrozen = $derived(
 .side {
   width: clamp(296px, 21vw, 400px);
   border-right: 1px solid var(--line);
+  /* A notice moves its texts, which must not scroll a short window. */
+  overflow-anchor: none;
 }
 .taught .side {
   width: clamp(320px, 30vw, 460px);

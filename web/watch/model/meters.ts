@@ -129,8 +129,9 @@ export function latest(series: Series): number | null {
 function outagesOf({ leaders, nowMs }: RecordedRun): [number, number][] {
   const ago = (ms: number) => Math.min(METER_SECONDS, (nowMs - ms) / 1000);
   return leaders.flatMap(({ atMs, id }, at): [number, number][] => {
-    if (id !== null) return [];
-    const endMs = leaders[at + 1]?.atMs ?? nowMs;
+    // In the past, the samples go on beyond the playhead.
+    if (id !== null || atMs > nowMs) return [];
+    const endMs = Math.min(leaders[at + 1]?.atMs ?? nowMs, nowMs);
     return nowMs - endMs > METER_SECONDS * 1000 ? [] : [[ago(atMs), ago(endMs)]];
   });
 }

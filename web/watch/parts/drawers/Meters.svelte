@@ -110,7 +110,7 @@ header :global(.ibtn) {
   stroke-width: 1.5;
 }
 .row {
-  grid-template: auto minmax(50px, 1fr) / repeat(6, minmax(136px, 1fr));
+  grid-template: auto minmax(50px, 1fr) / repeat(6, minmax(152px, 1fr));
   padding: var(--s-8) var(--s-4) var(--s-6) var(--s-2);
 }
 @media (max-width: 799.9px) {

@@ -62,6 +62,8 @@ function down(event: PointerEvent): void {
 
 function move(event: PointerEvent): void {
   if (start === null) return;
+  // A quick drag can leave the stage before it is captured, and be released elsewhere.
+  if (event.buttons === 0) return end();
   const point = pointOf(event);
   if (stroke.length === 0) {
     if (Math.hypot(point.x - start.x, point.y - start.y) < STROKE_PX_MIN) return;
