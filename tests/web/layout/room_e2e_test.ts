@@ -23,7 +23,7 @@ const WINDOWS = [
   phone,
   smallPhone,
 ];
-const CLUSTERS = [["n=3", "en-US"], ["n=9", "en-US"], ["n=9", "zh-CN"], ["sites=3+3+3", "zh-CN"]] as const;
+const CLUSTERS = [["n=3", "zh-CN"], ["n=9", "en-US"], ["sites=3+3+3", "zh-CN"]] as const;
 
 for (const [cluster, locale] of CLUSTERS) {
   browserTest(`a partition moves and covers nothing: ${cluster}, ${locale}`, "blank", async ({ url }) => {

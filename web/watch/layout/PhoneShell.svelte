@@ -489,6 +489,13 @@ footer > :global(.transport) {
   .phone .half {
     overflow: auto;
   }
+  /* The time bar stretches the rows beside it, even if they are empty. */
+  .phone:not(:has(> :global(.notice))) .half {
+    grid-row-end: tabs-start;
+  }
+  .phone:not(:has(> :global(:is(.notice, .tabs)))) .half {
+    grid-row-end: -1;
+  }
   /* A banner would leave the stage too little height. */
   .phone:has(> .under > :global(*)) .two-rows {
     grid-template-columns: auto minmax(0, 1fr) auto;

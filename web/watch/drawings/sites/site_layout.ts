@@ -64,8 +64,9 @@ const WIDE: Spacing = {
 const NARROW: Spacing = { ...WIDE, discRadiusMax: 28, cellWidthMin: 48, edge: 8, gapMin: { x: 44, y: 44 } };
 const COMPACT: Spacing = { ...NARROW, headHeight: 22, labelHeight: 23, edge: 5, gapMin: { x: 48, y: 36 } };
 const FLAT: Spacing = { ...NARROW, headHeight: 20, labelHeight: 17, edge: 5, gapMin: { x: 52, y: 20 } };
-/** The last resorts. Names give way to their numbers, and then lose their own line. */
-const SLIM: Spacing = { ...FLAT, cellWidthMin: 28, edge: 2, gapMin: { x: 24, y: 8 } };
+/** The last resorts. Members' names give way to their numbers, and then lose their own line. */
+const SLIM: Spacing = { ...FLAT, cellWidthMin: 28, edge: 2, gapMin: { x: 24, y: 6 } };
+const LOW: readonly Spacing[] = [10, 0].map((labelHeight) => ({ ...SLIM, labelHeight }));
 const TINY: Spacing = { ...SLIM, headHeight: 14, labelHeight: 0, gapMin: { x: 16, y: 6 } };
 const SPACINGS: Readonly<Record<StageForm, Spacing>> = {
   tablet: WIDE,
@@ -157,7 +158,7 @@ function roomiestGrid(sites: readonly SiteIndexes[], usual: Spacing, free: Point
     const grid = largestGrid(sites, spacing, free);
     if (grid.discRadius >= DISC_RADIUS_SMALL) return grid;
   }
-  for (const spacing of [FLAT, SLIM]) {
+  for (const spacing of [FLAT, SLIM, ...LOW]) {
     const grid = largestGrid(sites, spacing, free);
     if (grid.size.x <= grid.room.x && grid.size.y <= grid.room.y) return grid;
   }

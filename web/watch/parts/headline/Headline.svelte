@@ -206,6 +206,9 @@ button {
 .more {
   width: var(--hit);
 }
+.more :global(.ibtn) {
+  outline-offset: -2px;
+}
 .more :global([aria-expanded="true"] .icon) {
   rotate: 180deg;
 }
