@@ -107,6 +107,18 @@ browserTest("a notice, and the runs of a branch, cover no control", "blank", asy
   assert.deepEqual(await onEveryScreen(page, () => faultsOf(page)), []);
 });
 
+browserTest("a notice covers no control of the intro", "site", async ({ page }) => {
+  await page.setViewportSize(landscape);
+  await page.getByRole("button", { name: /^Crash the leader/ }).waitFor();
+  await page.evaluate(() => flotilla.pauseClock());
+
+  await page.keyboard.press("h");
+
+  await page.locator("[data-notice]").waitFor();
+  await drawn(page);
+  assert.deepEqual(await faultsOf(page), []);
+});
+
 browserTest("in a short window, the terminal opens in view", "blank", async ({ page, url }) => {
   await page.setViewportSize(landscape);
   await openRun(page, url);

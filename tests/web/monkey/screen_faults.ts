@@ -8,7 +8,7 @@ export const SCREEN_CHECKS = [coveredControls, crowdedMembers, cutTexts];
 export function coveredControls(): string[] {
   const CONTROLS =
     "button, a[href], summary, select, input, textarea, [role=tab], [role=slider], [data-member][role=button]";
-  const LAYERS = "[role=menu], [role=dialog], dialog, .veil";
+  const LAYERS = "[role=menu], [role=dialog], dialog, .veil, .skip:focus-visible";
   /** Pixels from a control's edge. */
   const INSET = 4;
   const nameOf = (one: Element) =>

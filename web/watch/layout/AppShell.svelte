@@ -57,7 +57,7 @@ const isFrozen = $derived(
         {#snippet children(ViolationFreeze)}<ViolationFreeze />{/snippet}
       </Lazy>{/if}
   </main>
-  {#if isIntro}<FirstRunFoot />{:else}
+  {#if isIntro}<FirstRunFoot /><Notice isDocked />{:else}
     <Boundary><TimeBar /></Boundary>
     {#if hasDrawer}<Drawer />{/if}
     {#if hasDrawer || (page.settings.allControls && !source)}<Boundary><DrawerTabs /></Boundary>{/if}

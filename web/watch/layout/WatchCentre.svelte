@@ -1,7 +1,6 @@
 <script lang="ts">
 // The headline, the stage, the log and the actions. The log is beside the stage, or under it in a narrow window.
 import { getPage } from "#web/app/page.svelte.ts";
-import Notice from "#web/shell/Notice.svelte";
 import Boundary from "#web/kit/Boundary.svelte";
 import type { StageForm } from "#web/kit/geometry/ring_layout.ts";
 import FirstRun from "../parts/intro/FirstRun.svelte";
@@ -62,7 +61,7 @@ const form = $derived.by((): StageForm => {
         {#if source}{@render source.overStage(
             layout,
             box.words.map((word) => word.box),
-          )}{:else if isIntro}<Notice />{/if}
+          )}{/if}
       {/snippet}
     </Stage>
   </Boundary>
