@@ -32,6 +32,9 @@ Deno.test("times and counts of events are masked, in both languages", () => {
     "集群时间 1.8 秒 · 事件 315": "集群时间 # 秒 · 事件 #",
     "[2 You wrote x=7.] | 0.57 s | Committed in 27 ms, once 2 of 3 disks had it.":
       "[2 You wrote x=7.] | # s | Committed in # ms, once 2 of 3 disks had it.",
+    "infra2 won term 3, after 234 ms without a leader.": "infra2 won term 3, after # without a leader.",
+    "infra2 tried 11 times in 2.4 s to start an election": "infra2 tried # to start an election",
+    "此前 141 毫秒没有可用的领导者": "此前 #没有可用的领导者",
     "[0.761 s] | infra2 | 22:13:20": "[# s] | infra2 | #",
     "Seed | 7c1f | d07275 | [6 invariants hold over 382 checks]":
       "Seed | 7c1f | # | [6 invariants hold over # checks]",

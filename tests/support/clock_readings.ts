@@ -15,8 +15,11 @@ const READINGS: readonly RegExp[] = [
   /(?<=(Seed|种子) \| \w+ \| )[0-9a-f]{6}\b/g,
   // Committed in 27 ms
   /(?<=[Cc]ommitted (with)?in )\d+(?= ms)|(?<=，用时 |都在 )\d+(?= 毫秒)/g,
-  // infra2 tried 11 times to start an election
-  /(?<=tried )(twice|\d+ times)(?= to start)|(两|\d+ )次(?=尝试发起选举)/g,
+  // infra2 tried 11 times in 2.4 s to start an election
+  /(?<=tried )(twice|\d+ times)( in [\d.]+ m?s)?(?= to start)|(两|\d+ )次(?=尝试发起选举)/g,
+  // after 234 ms without a leader; Elections failed for 5.46 s
+  /[\d.]+ m?s(?= without a (working )?leader)|(?<=fail(ed|ing) for (about )?)[\d.]+ m?s/g,
+  /[\d.]+ 毫?秒(?=没有(可用的)?领导者)|(?<=持续了? )[\d.]+ 毫?秒/g,
 ];
 
 export function withoutClockReadings(line: string): string {
