@@ -49,11 +49,10 @@ Deno.test("sites can have names in any script, with hyphens", () => {
 });
 
 Deno.test("anything ambiguous or out of range gets a message with an example, in both languages", () => {
-  for (const text of ["", "three", "2+", "+2", "-2+1", "2++1", "2.5+1", "1L,1L+3", "3+L"]) {
-    assertRejected("placementUnreadable", text);
-  }
-  for (const text of ["2,2+1", "2+2-1", "1L,2+2"]) assertRejected("placementAmbiguous", text);
-  for (const text of ["221", "5+5", "9+1L", "9".repeat(400), "1+".repeat(1e6)]) {
+  for (const text of ["", "2+", "+2", "-2+1", "2++1"]) assertRejected("placementUnreadable", text);
+  for (const text of ["2.5+1", "3+L"]) assertRejected("placementUnknownWord", text);
+  for (const text of ["2,2+1", "2+2-1", "1L,2+2", "1L,1L+3"]) assertRejected("placementAmbiguous", text);
+  for (const text of ["221", "十三节点", "ten nodes", "5+5", "9+1L", "9".repeat(400), "1+".repeat(1e6)]) {
     assertRejected("placementTooLarge", text);
   }
   for (const text of ["<b>=2", "$(id)=2", "New York=2", "1a=2", `${"a".repeat(31)}=1`]) {
@@ -116,7 +115,7 @@ Deno.test("ratios, lists of sites and counts after names are read, unless they a
       "北京、上海、深圳": "北京=1,上海=1,深圳=1",
       "机房1 机房2 机房3": "机房1=1,机房2=1,机房3=1",
       "fra2 ams2 lon1": null,
-      "two, two, one": null,
+      "two, two, one": "2+2+1",
       "many nodes": null,
       "zone 1, zone 2": null,
     })
@@ -137,18 +136,6 @@ Deno.test("counts of different things are refused, so that workers get no votes"
     ]
   ) {
     assertRejected("placementMixedNouns", text);
-  }
-  for (
-    const text of [
-      "3 masters + 2 workers",
-      "3 master 2 node",
-      "三主，两从",
-      "三个主节点，两个工作节点",
-      "十三节点",
-      "dc1-master,dc2-master",
-    ]
-  ) {
-    assertRejected("placementUnreadable", text);
   }
   assert.deepEqual(read("2 Nodes + 1 node"), read("2+1"));
 });

@@ -18,7 +18,7 @@ pageTest("a visitor picks a size, describes a cluster, and shares it", STILL, as
 
   await field.fill("2＋2");
   await field.fill("<b>=2");
-  await page.getByText("A site's name starts with a letter").waitFor();
+  await page.getByText("cannot name a site").waitFor();
   await assertRow(page, "link:A-B", "all writes stop");
   await field.fill("fra=3, ams=2");
   await field.fill("fra=2,ams=2,C=1");

@@ -30,6 +30,7 @@ export const ROUND_TRIP_MS_MAX = 2_000;
 
 /** Typical round trips between the availability zones of one region, and between regions. */
 export const DISTANCES_MS = { zones: 2, regions: 70 } as const;
+export type Distance = keyof typeof DISTANCES_MS;
 
 export const siteLetter = (index: number): string => String.fromCharCode(65 + index);
 

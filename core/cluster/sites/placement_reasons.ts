@@ -10,14 +10,30 @@ const ENGLISH = {
     `That can be read in two ways. Write the members per site, like ${one} or ${other}.`,
   placementMixedNouns: (one: string, other: string) =>
     `“${one}” and “${other}” may be different things. Count only the machines that run etcd, and no workers, like 3 or 2+2+1.`,
-  placementHalfNamed: () => "Name every site or none, like room1=2,room2=2,room3=1.",
+  placementUnknownWord: (word: string) =>
+    `“${word}” is not understood here. Write the members per site, like 2+2+1, 3+1L or room1=2,room2=2,room3=1.`,
+  placementUnsureName: (word: string, named: string) =>
+    `“${word}” is not understood here. If it is a site's name, write ${named}. Otherwise write only the members per site, like 3 or 2+2+1.`,
+  placementNotMembers: (noun: string) =>
+    `Leave out “${noun}”: count only the machines that run etcd, like 3 or 2+2+1.`,
+  placementOnlySites: (sites: string) =>
+    `“${sites}” counts sites. How many members are there? Write it like 5 nodes in 3 sites, or 2+2+1.`,
+  placementWithoutSiteCount: (each: string) =>
+    `“${each}” needs a number of sites. Write it like 3 nodes in 3 zones, or 1+1+1.`,
+  placementCountsUnclear: (one: string, other: string) =>
+    `It is unclear how “${one}” and “${other}” go together. Write the members per site, like 2+2+1.`,
+  placementLearnersUnplaced: () => "Say which site has the learners (L), like 2,1L+2+1.",
+  placementHalfNamed: (count: string) =>
+    `“${count}” has no site's name. Name every site or none, like room1=2,room2=2,room3=1.`,
   placementTooLarge: (max: number) =>
     `A placement can have up to ${max} members. Write the members per site, like 2+2+1.`,
   placementTooWide: (max: number) => `A placement can have up to ${max} sites, like 1+1+1+1+1.`,
   placementWithoutVoter: () => "A cluster needs at least one voter. Learners (L) do not vote: try 3+1L.",
   siteEmpty: (name: string) => `Site ${name} has no members. Leave it out, like 2+1.`,
-  siteNameInvalid: (max: number) =>
-    `A site's name starts with a letter and has up to ${max} letters, digits, "-", "_" or ".", like us-east-1a=2.`,
+  siteWithoutCount: (name: string) =>
+    `How many members are in “${name}”? Give each site a number, like room1=2,room2=2,room3=1.`,
+  siteNameInvalid: (name: string, max: number) =>
+    `“${name}” cannot name a site. A name starts with a letter and has up to ${max} letters, digits, "-", "_" or ".", like us-east-1a=2.`,
   siteNamedTwice: (name: string) =>
     `Two sites are named ${name}. Use each name once, like room1=2,room2=2,room3=1.`,
   roundTripsUnreadable: () => "Write round trips in milliseconds, like A-B=2,A-C=30,local=0.5.",
@@ -36,13 +52,26 @@ export const PLACEMENT_REASONS_ZH: PlacementPhrases = {
   placementProduct: (one, other) => `这种写法有两种理解。请写出每个站点的成员数，例如 ${one} 或 ${other}。`,
   placementMixedNouns: (one, other) =>
     `“${one}”和“${other}”可能不是一回事。请只数运行 etcd 的机器，不算工作节点，例如 3 或 2+2+1。`,
-  placementHalfNamed: () => "站点要么都命名，要么都不命名，例如 机房A=2,机房B=2,机房C=1。",
+  placementUnknownWord: (word) =>
+    `无法理解这里的“${word}”。请写出每个站点的成员数，例如 2+2+1、3+1L 或 机房A=2,机房B=2,机房C=1。`,
+  placementUnsureName: (word, named) =>
+    `无法理解这里的“${word}”。如果它是站点名，请写成 ${named}；否则只写每个站点的成员数，例如 3 或 2+2+1。`,
+  placementNotMembers: (noun) => `请去掉“${noun}”，只数运行 etcd 的机器，例如 3 或 2+2+1。`,
+  placementOnlySites: (sites) => `“${sites}”说的是站点数。一共有几个成员？写法如 3个机房5个节点，或 2+2+1。`,
+  placementWithoutSiteCount: (each) =>
+    `用“${each}”时，还要写出这种站点有几个，例如 3个机房，每个机房1个节点，或 1+1+1。`,
+  placementCountsUnclear: (one, other) =>
+    `无法确定“${one}”和“${other}”是什么关系。请写出每个站点的成员数，例如 2+2+1。`,
+  placementLearnersUnplaced: () => "请写明学习者（L）在哪个站点，例如 2,1L+2+1。",
+  placementHalfNamed: (count) =>
+    `“${count}”没有站点名。站点要么都命名，要么都不命名，例如 机房A=2,机房B=2,机房C=1。`,
   placementTooLarge: (max) => `最多 ${max} 个成员。请写出每个站点的成员数，例如 2+2+1。`,
   placementTooWide: (max) => `最多 ${max} 个站点，例如 1+1+1+1+1。`,
   placementWithoutVoter: () => "集群至少需要一个投票成员。学习者（L）不投票，可以试试 3+1L。",
   siteEmpty: (name) => `站点 ${name} 没有成员，请去掉它，例如 2+1。`,
-  siteNameInvalid: (max) =>
-    `站点名以字母或汉字开头，最多 ${max} 个字符，可含数字和“-”“_”“.”，例如 us-east-1a=2。`,
+  siteWithoutCount: (name) => `“${name}”有几个成员？请给每个站点写上数量，例如 机房A=2,机房B=2,机房C=1。`,
+  siteNameInvalid: (name, max) =>
+    `“${name}”不能作站点名。站点名以字母或汉字开头，最多 ${max} 个字符，可含数字和“-”“_”“.”，例如 us-east-1a=2。`,
   siteNamedTwice: (name) => `有两个站点都叫 ${name}。每个名字只能用一次，例如 机房A=2,机房B=2,机房C=1。`,
   roundTripsUnreadable: () => "请以毫秒为单位写出往返时延，例如 A-B=2,A-C=30,local=0.5。",
   roundTripSitesUnknown: (pair, names) => `无法从 ${pair} 确定两个站点。现有站点：${names}；写法如 A-B=2。`,

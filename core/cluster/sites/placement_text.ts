@@ -1,10 +1,13 @@
 // Placements as people type them: "2+2+1", "2 2 1", "3+1L", "2,1L+2+1", "fra=2,ams=2,lon=1", and round trips
-// such as "A-B=2,A-C=30". What is printed here reads back unchanged.
+// such as "A-B=2,A-C=30". What is printed here reads back unchanged. phrasing/grammar.ts has the grammar.
 
-import type { Reason } from "../../base/reason.ts";
+import { Failure, type Reason } from "../../base/reason.ts";
 import { MEMBER_COUNT_MAX } from "../identity.ts";
+import { type Described, describedBy } from "./phrasing/meaning.ts";
+import { quotable } from "./phrasing/words.ts";
 import {
   defaultRoundTripMs,
+  type Distance,
   DISTANCES_MS,
   isSiteName,
   memberCountOf,
@@ -20,22 +23,13 @@ import {
   voterCountOf,
 } from "./placement.ts";
 import { PLACEMENT_REASONS as REASONS } from "./placement_reasons.ts";
-import { countedNouns, withBareCounts } from "./placement_words.ts";
 
 export type ParsedPlacement =
   | { readonly ok: true; readonly placement: Placement }
   | { readonly ok: false; readonly error: Reason };
 
 const TEXT_LENGTH_MAX = 1_000;
-/**
- * An optional name, the voters or learners, the learners after a comma, and the separator before the next
- * site.
- */
-const SITE = /^(?:([^\d=+,/; ][^=+,/;]*|\d+\p{L}[^=+,/; ]*)=)?(\d+)( ?l)?(?:,(\d+) ?l)?([-+,/; ]|$)/iu;
 const ROUND_TRIP = /^(?:([^=,; ]+)=)?(\d+(?:\.\d*)?|\.\d+)(?: ?(?:ms|毫秒|(s|秒)))?(?:[,; ]|$)/i;
-/** A count, and so no site's name: "two", "两个学习者", "三主". */
-const NUMBER_WORD =
-  /^(?:one|two|three|four|five|six|seven|eight|nine)$|^[一二两三四五六七八九十]+(?:$|[个台主从备])/i;
 
 /**
  * Milliseconds by "0-1" for a pair of sites, "local" for the inside of every site, or "all" for other pairs.
@@ -46,43 +40,31 @@ const failed = (error: Reason) => ({ ok: false, error } as const);
 
 /** Round trips that `roundTrips` leaves out keep their defaults. */
 export function parsePlacement(text: string, roundTrips = ""): ParsedPlacement {
+  const described = readSites(text);
+  if (!described.ok) return described;
+  if (described.sites.length > SITE_COUNT_MAX) return failed(REASONS.placementTooWide(SITE_COUNT_MAX));
+  const placement = placementOf(described.sites);
+  const error = errorIn(placement);
+  return error ? failed(error) : parseRoundTrips(roundTrips, placement);
+}
+
+/** How far apart a placement says that its sites are: "zones" for "5 nodes in 3 zones". */
+export function distanceIn(text: string): Distance | null {
+  const described = readSites(text);
+  return described.ok ? described.distance : null;
+}
+
+function readSites(text: string): ({ readonly ok: true } & Described) | ReturnType<typeof failed> {
   if (text.length > TEXT_LENGTH_MAX) {
     const isCounts = /^[\d+ ]+$/.test(text.slice(0, TEXT_LENGTH_MAX));
     return failed(isCounts ? REASONS.placementTooLarge(MEMBER_COUNT_MAX) : REASONS.placementUnreadable());
   }
-  const sites: Partial<Site>[] = [];
-  const separators = new Set<string>();
-  const typed = normalized(text);
-  const [noun, otherNoun] = countedNouns(typed);
-  // In Kubernetes, "3 masters + 2 nodes" has three members.
-  if (noun && otherNoun) return failed(REASONS.placementMixedNouns(noun, otherNoun));
-  let rest = inUsualSpelling(withBareCounts(typed));
-  const [, left, right] = /^([1-9]) ?[x×*] ?([1-9])$/i.exec(rest) ?? [];
-  if (left && right) {
-    const repeated = (count: string, times: string) => new Array(+times).fill(count).join("+");
-    if (+left * +right > MEMBER_COUNT_MAX) return failed(REASONS.placementTooLarge(MEMBER_COUNT_MAX));
-    if (left !== right) return failed(REASONS.placementProduct(repeated(left, right), repeated(right, left)));
-    rest = repeated(left, right);
+  try {
+    return { ok: true, ...describedBy(plain(text).replace(/ ?[.。?!]$/, "")) };
+  } catch (error) {
+    if (error instanceof Failure) return failed(error.reason);
+    throw error;
   }
-  for (let isLast = false; !isLast;) {
-    const [whole, name, count, onlyLearners, learners, separator] = SITE.exec(rest) ?? [];
-    if (!whole || (onlyLearners && learners)) return failed(REASONS.placementUnreadable());
-    const counts = onlyLearners ? { learners: +count! } : { voters: +count!, learners: +(learners ?? 0) };
-    sites.push(name === undefined ? counts : { name, ...counts });
-    // In an address, "+" arrives as a space.
-    if (separator) separators.add(separator === " " ? "+" : separator);
-    rest = rest.slice(whole.length);
-    isLast = !separator;
-  }
-
-  const namedCount = sites.filter((site) => site.name !== undefined).length;
-  if (namedCount > 0 && namedCount < sites.length) return failed(REASONS.placementHalfNamed());
-  // "2,2+1" could be two sites or three, and "2+2-1" could be arithmetic.
-  if (namedCount === 0 && separators.size > 1) return failed(REASONS.placementAmbiguous());
-  if (sites.length > SITE_COUNT_MAX) return failed(REASONS.placementTooWide(SITE_COUNT_MAX));
-  const placement = placementOf(sites);
-  const error = errorIn(placement);
-  return error ? failed(error) : parseRoundTrips(roundTrips, placement);
 }
 
 /**
@@ -111,7 +93,8 @@ export function readRoundTrips(
 ): { readonly ok: true; readonly stated: StatedRoundTrips } | ReturnType<typeof failed> {
   if (text.length > TEXT_LENGTH_MAX) return failed(REASONS.roundTripsUnreadable());
   const given = new Map<string, number>();
-  const numeric = normalized(text).replace(
+  const compact = plain(text).replaceAll(":", "=").replace(/ ?([-+,/;=]) ?/g, "$1");
+  const numeric = compact.replace(
     /^(zones|regions)(?=$|[,; ])/i,
     (word) => `${DISTANCES_MS[word.toLowerCase() as keyof typeof DISTANCES_MS]}`,
   );
@@ -164,36 +147,14 @@ export function printRoundTrips(
 }
 
 /** Full-width characters, typographic dashes and invisible characters become their plain forms. */
-function normalized(text: string): string {
+function plain(text: string): string {
   return text.replace(/\p{Cf}/gu, "").normalize("NFKC").replace(/[\p{Pd}−]/gu, "-").replaceAll("、", ",")
-    .replaceAll(":", "=").replace(/\s+/g, " ").replace(/ ?([-+,/;=]) ?/g, "$1").trim();
-}
-
-/** "2:2:1", "北京2 上海2", "fra 2, ams 2" and lists of sites. Any other normalized text is returned as it is. */
-function inUsualSpelling(text: string): string {
-  if (/^\d(=\d)+$/.test(text)) return text.replaceAll("=", "+");
-  const words = text.split(/[+,; ]/);
-  const stems = new Set(words.map((word) => word.replace(/\d$/, "")));
-  // In "dc1 dc2" the digits belong to the names. In "fra2 ams2" they may or may not, so that is refused.
-  const isNumbered = stems.size === 1 && words.every((word) => /\d$/.test(word));
-  const isCloudName = (word: string) => /^[a-z]+-[a-z]/i.test(word);
-  const isPlainList = /^[^\d+; ]+$/.test(text) && !words.some((word) => NUMBER_WORD.test(word));
-  if (
-    words.length > 1 && words.every(isSiteName) && (isNumbered || isPlainList || words.every(isCloudName))
-  ) {
-    return [...new Set(words)].map((name) => `${name}=${words.filter((word) => word === name).length}`)
-      .join();
-  }
-  const counted = text.replace(/(?<=\p{sc=Han}) ?(\d)(?=$|[+,; ])/gu, "=$1").replace(
-    /(?<=\p{L}) (?=\d(?:$|[+,; ]))/gu,
-    "=",
-  );
-  return !text.includes("=") && /^\p{L}[^=]*=[^=]*=/u.test(counted) ? counted : text;
+    .replace(/\s+/g, " ").trim();
 }
 
 function errorIn(placement: Placement): Reason | null {
   for (const [index, { name, voters, learners }] of placement.sites.entries()) {
-    if (!isSiteName(name)) return REASONS.siteNameInvalid(SITE_NAME_LENGTH_MAX);
+    if (!isSiteName(name)) return REASONS.siteNameInvalid(quotable(name), SITE_NAME_LENGTH_MAX);
     if (siteIndexOf(placement, name) !== index) return REASONS.siteNamedTwice(name);
     if (voters + learners === 0) return REASONS.siteEmpty(name);
   }

@@ -2,6 +2,7 @@
 
 import {
   defaultRoundTripMs,
+  type Distance,
   DISTANCES_MS,
   type Placement,
   placementOf,
@@ -9,13 +10,12 @@ import {
   SITE_COUNT_MAX,
   sitePairs,
 } from "#core/cluster/sites/placement.ts";
-import { statedRoundTripMs, type StatedRoundTrips } from "#core/cluster/sites/placement_text.ts";
+import { distanceIn, statedRoundTripMs, type StatedRoundTrips } from "#core/cluster/sites/placement_text.ts";
 import { namesSeveralRegions } from "./site_names.ts";
 
 /** Site by site, so that adding a site changes no earlier assumption: A–B, A–C, B–C, A–D, … */
 export const ALL_PAIRS = sitePairs(SITE_COUNT_MAX).toSorted((one, other) => one[1] - other[1]);
 
-export type Distance = keyof typeof DISTANCES_MS;
 export const DISTANCES = Object.keys(DISTANCES_MS) as readonly Distance[];
 
 /** Distances that the user has implied, but not given. They are compared by identity, to mark them as assumed. */
@@ -30,9 +30,8 @@ export const isAssumed = (roundTrips: StatedRoundTrips): boolean =>
 /** "5 nodes 3 zones" also says how far apart the sites are, unless round trips are given. */
 export function roundTripsMeant(placementText: string, stated: StatedRoundTrips): StatedRoundTrips {
   if (stated.size > 0) return stated;
-  const ending = placementText.slice(-40).normalize("NFKC");
-  if (/[\d一单二两双三四五]\s*(?:zones?|azs?|个?可用区)\s*$/i.test(ending)) return ASSUMED.zones;
-  return /[\d一单二两双三四五]\s*(?:regions?|个?地域)\s*$/i.test(ending) ? ASSUMED.regions : stated;
+  const distance = distanceIn(placementText);
+  return distance === null ? stated : ASSUMED[distance];
 }
 
 /** The round trips after a placement is typed. Only a text that names zones or regions replaces assumed ones. */
