@@ -1,6 +1,7 @@
 // The settings that are chosen before a cluster starts: its size, speed, rules and seed. Live and simulated
 // clusters start from the same plan, and links and files contain it.
 
+import { predates } from "../member/behaviour.ts";
 import { ETCD_TIMING, TEACHING_TIMING, type Timing } from "../member/options.ts";
 import { type BrokenRuleKey, brokenRuleOf } from "./broken_rules.ts";
 import { type AddressPlan, MEMBER_COUNT_MAX } from "./identity.ts";
@@ -99,6 +100,8 @@ export interface ClusterLimits {
   readonly catchUpBytes?: number;
   /** Each start defragments the member if that frees this much, 1 byte to 1 GiB. */
   readonly startDefragBytesMin?: number;
+  /** 4 emulates etcd 3.4, as a server does by default. Later releases need a host that sets the cluster version. */
+  readonly releaseMinor?: number;
   /** Each member's clock is up to this much fast or slow: 0 to 500. */
   readonly clockDriftPerMille?: number;
   /** The election timeout is drawn between this many ticks and twice as many, 3 to 100. */
@@ -121,6 +124,7 @@ const LIMIT_RANGES: Readonly<Record<keyof ClusterLimits, readonly [number, numbe
   bytesPerSecond: [1_000, 1_000_000_000],
   catchUpBytes: [1, 64 * 1024 * 1024],
   startDefragBytesMin: [1, 1024 ** 3],
+  releaseMinor: [4, 4],
   clockDriftPerMille: [0, 500],
   electionTicks: [3, 100],
   segmentBytesMax: [256, 64 * 1024 * 1024],
@@ -165,7 +169,8 @@ function areLimits(value: unknown, behaviour = 1): value is ClusterLimits {
       const range = LIMIT_RANGES[name as keyof ClusterLimits];
       return range !== undefined && Number.isInteger(limit) && limit >= range[0] && limit <= range[1];
     }) && isSpan(value, "delayMsMin", "delayMsMax") && isSpan(value, "diskDelayMsMin", "diskDelayMsMax") &&
-    (!("catchUpBytes" in value) || "bytesPerSecond" in value || behaviour >= ONE_MEMBER_BEHAVIOUR);
+    (!("catchUpBytes" in value) || "bytesPerSecond" in value || behaviour >= ONE_MEMBER_BEHAVIOUR) &&
+    (!("releaseMinor" in value) || !predates({ behaviour }, "judgesByCurrentList"));
 }
 
 /** Whether both bounds are set or neither, with the lower one first. */

@@ -7,13 +7,14 @@
 //       membership checks, a leader with a slow disk, reads before the first leader, and a missed removal.
 //   3   The member is the same on all hosts, and has the fixes below.
 //   4   Watch responses are packed by stricter rules, and watches survive a compaction. Reads retry at a new leader.
+//   5   A member catches up before it judges a membership change. The watches' budget counts each change once.
 //
 // CONTRIBUTING.md shows how to add one.
 
 import { FROZEN_BEHAVIOURS, type FrozenBehaviour } from "./frozen_behaviours.ts";
 
 /** The newest behaviour. */
-export const BEHAVIOUR = 4;
+export const BEHAVIOUR = 5;
 
 /** Each fix, with the first behaviour that has it. */
 const FIXES = {
@@ -61,6 +62,10 @@ const FIXES = {
   keepsWatchedHistory: 4,
   /** A read round restarts as soon as the term changes, rather than after an election timeout. */
   restartsReadsInNewTerm: 4,
+  /** A membership change is judged by a list that has every change acknowledged before it. */
+  judgesByCurrentList: 5,
+  /** The history kept for watches holds each change once, and counts only beyond the store's earlier size. */
+  keepsChangesOnce: 5,
 } as const;
 
 export type Fix = keyof typeof FIXES;

@@ -142,7 +142,8 @@ export class MemberDriver {
   }
 
   #enqueueRequest(input: Extract<Input, { kind: "request" | "peerRequest" }>): void {
-    const connectedPeers = isQuorumQuery(input.request) && this.#options.network.connectedPeers?.();
+    const needsConnections = isQuorumQuery(input.request) || input.request.kind === "memberUpdate";
+    const connectedPeers = needsConnections && this.#options.network.connectedPeers?.();
     this.#enqueue(connectedPeers ? { ...input, connectedPeers } : input);
   }
 

@@ -107,9 +107,9 @@ Deno.test("files, links and shared moments keep the behaviour and its state", as
   ];
 
   assert.deepEqual([JSON.parse(text).flotillaRun, ...queries.map((query) => query.get("v"))], [
-    15,
-    "15",
-    "15",
+    18,
+    "18",
+    "18",
   ]);
   for (const reading of [readRunText(text), ...await Promise.all(queries.map(readRunQuery))]) {
     assert.deepEqual(stateOf(opened(reading)), stateOf(run));

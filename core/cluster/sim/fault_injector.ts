@@ -332,7 +332,7 @@ export class FaultInjector implements TurnTaker {
     const count = this.#losesDisks ? 1 : this.#prng.pick([1, 1, 2, 3]);
     let target = member;
     for (let i = 0; i < count; i++) {
-      const asked = sim.leader() ?? target;
+      const asked = this.#losesDisks || sim.nowMs % 2 === 0 ? sim.leader() ?? target : member;
       if (ids.length > 2 && this.#prng.chance(500)) {
         this.#do({ kind: "request", member: asked, request: { kind: "memberRemove", member: target } });
       } else if (sim.ids.length + i < MEMBERS_EVER_MAX && this.#prng.chance(700)) {

@@ -21,7 +21,10 @@ export interface SimSettings extends
     ClusterPlan,
     "seed" | "size" | "behaviour" | "literal" | "broken" | "learner" | "addresses" | "layout" | "nonVoters"
   >,
-  Pick<ClusterLimits, "appendBytesMax" | "quotaBytes" | "catchUpBytes" | "startDefragBytesMin">,
+  Pick<
+    ClusterLimits,
+    "appendBytesMax" | "quotaBytes" | "catchUpBytes" | "startDefragBytesMin" | "releaseMinor"
+  >,
   Required<
     Pick<
       ClusterLimits,
@@ -88,6 +91,7 @@ export function settingsOf(
     ...(limits.appendBytesMax === undefined ? {} : { appendBytesMax: limits.appendBytesMax }),
     ...(limits.catchUpBytes !== undefined && { catchUpBytes: limits.catchUpBytes }),
     ...(limits.startDefragBytesMin !== undefined && { startDefragBytesMin: limits.startDefragBytesMin }),
+    ...(limits.releaseMinor !== undefined && { releaseMinor: limits.releaseMinor }),
     ...(limits.quotaBytes !== undefined && { quotaBytes: limits.quotaBytes }),
     ...(broken === undefined ? {} : { broken }),
     ...(learner === undefined ? {} : { learner }),
@@ -124,6 +128,7 @@ export function planOf(plan: SimSettings): ClusterPlan {
       ...(appendBytesMax !== undefined && { appendBytesMax }),
       ...(plan.catchUpBytes !== undefined && { catchUpBytes: plan.catchUpBytes }),
       ...(plan.startDefragBytesMin !== undefined && { startDefragBytesMin: plan.startDefragBytesMin }),
+      ...(plan.releaseMinor !== undefined && { releaseMinor: plan.releaseMinor }),
       ...(plan.quotaBytes !== undefined && { quotaBytes: plan.quotaBytes }),
     },
     ...(plan.literal !== undefined && { literal: plan.literal }),

@@ -3,6 +3,7 @@
 
 import { frozenBehaviourOf } from "../../member/frozen_behaviours.ts";
 import { MEMBER_DEFAULTS, type MemberOptions } from "../../member/options.ts";
+import type { ReleaseName } from "../../member/release.ts";
 import { ONE_MEMBER_BEHAVIOUR } from "../behaviour.ts";
 import { behaviourOf, imitatesEtcd } from "./sim_settings.ts";
 import type { SlotFacts, SlotHost } from "./slot_state.ts";
@@ -12,7 +13,7 @@ export function slotOptions(
 ): MemberOptions {
   const { plan, clusterId, algorithm, onStep } = host;
   const { info, bootstrap, startId } = facts;
-  const { appendBytesMax, catchUpBytes, startDefragBytesMin } = plan;
+  const { appendBytesMax, catchUpBytes, startDefragBytesMin, releaseMinor } = plan;
   const { bytesPerSecond } = plan.link;
   // The behaviour is the version of the member's logic. In old saved runs, it also depends on two limits.
   const planBehaviour = behaviourOf(plan);
@@ -44,6 +45,7 @@ export function slotOptions(
     segmentBytesMax: plan.segmentBytesMax,
     quotaBackendBytes: plan.quotaBytes ?? MEMBER_DEFAULTS.quotaBackendBytes,
     ...(startDefragBytesMin !== undefined && { startDefragBytesMin }),
+    ...(releaseMinor !== undefined && { release: `3.${releaseMinor}` as ReleaseName }),
     ...(plan.nonVoters !== undefined && { learnerCountMax: plan.nonVoters.length }),
     // Only a link with a bandwidth tracks how each transfer of a snapshot ends.
     reportsSnapshots: bytesPerSecond !== undefined,

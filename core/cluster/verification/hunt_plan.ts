@@ -31,6 +31,9 @@ export interface HuntPlan {
   readonly secondOpinion: boolean;
 }
 
+/** In one seed of this many, the members name a release, as a server does. That decides some membership changes. */
+const RELEASE_EVERY = 5;
+
 /** The linearizability checker runs for one seed in this many. */
 const SECOND_OPINION_EVERY = 8;
 
@@ -83,6 +86,7 @@ function drawFaults(seed: number, prng: Prng): HuntPlan {
       ...(prng.chance(250) && { appendBytesMax: prng.pick([1, 200]) }),
       ...(prng.chance(400) && { catchUpBytes: prng.pick([1, 100, 2_000]) }),
       ...(prng.chance(250) && { startDefragBytesMin: 1 }),
+      ...(seed % RELEASE_EVERY === RELEASE_EVERY - 1 && { releaseMinor: 4 }),
     },
     faults: {
       kinds: kinds.length > 0 ? kinds : FAULT_KINDS,

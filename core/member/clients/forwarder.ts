@@ -3,6 +3,7 @@
 
 import { ETCD_ERRORS, isEtcdError } from "../../base/etcd_error.ts";
 import type { Credentials } from "../auth/requests.ts";
+import { predates } from "../behaviour.ts";
 import type { ClientRequest, ReceivedPeerRequest } from "../io.ts";
 import type { MemberOptions } from "../options.ts";
 import type { Outbox } from "../outbox.ts";
@@ -10,6 +11,7 @@ import type { Consensus } from "../replication/consensus.ts";
 import type { PeerResponse } from "../wire/peer_request_codec.ts";
 import type { ForwardedRequests } from "./forwarded_requests.ts";
 import type { LocalRequests } from "./local_requests.ts";
+import type { MembershipJudge } from "./membership_judge.ts";
 import type { PendingRequest, PendingRequests } from "./pending_requests.ts";
 import { isForLeader, isQuorumQuery, type LeaderRequest } from "./request_kinds.ts";
 import type { Responder } from "./responder.ts";
@@ -21,6 +23,7 @@ interface Parts {
   readonly forwarded: ForwardedRequests;
   /** Answers requests from this member's own state. */
   readonly local: LocalRequests;
+  readonly judge: MembershipJudge;
   readonly responder: Responder;
   /** Handles a request as if it had just arrived at this member. */
   readonly serveHere: (requestId: number, request: ClientRequest, credentials: Credentials | null) => void;
@@ -87,7 +90,7 @@ export class Forwarder {
   }
 
   #serve(message: ReceivedPeerRequest): void {
-    const { consensus, forwarded, local, responder, serveHere } = this.#parts;
+    const { consensus, forwarded, local, judge, responder, serveHere } = this.#parts;
     const requestId = forwarded.receive(message);
     if (requestId === null) return;
     const { request } = message;
@@ -96,8 +99,9 @@ export class Forwarder {
     const credentials: Credentials = { kind: "member" };
     if (!isQuorumQuery(request)) return serveHere(requestId, request, credentials);
     // The leader only checks that a quorum survives this membership change. "done" is its approval.
-    const connectedPeers = this.#options.checksSilence ? message.connectedPeers : undefined;
-    const refusal = local.answerLocally(request, credentials, connectedPeers);
+    // Servers of release 0.10.0 and earlier ask for it too.
+    const asked = predates(this.#options, "judgesByCurrentList") ? { request } : message;
+    const refusal = local.answerLocally(request, credentials) ?? judge.refusalOf(asked);
     responder.respond(requestId, refusal ?? { kind: "done" });
   }
 

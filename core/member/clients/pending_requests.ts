@@ -3,7 +3,7 @@
 // its entry, so that the response can be sent when that entry is applied.
 
 import type { Credentials } from "../auth/requests.ts";
-import type { Revision } from "../../base/ids.ts";
+import type { MemberId, Revision } from "../../base/ids.ts";
 import { InFlightMap } from "../../base/in_flight_map.ts";
 import type { ClientRequest } from "../io.ts";
 
@@ -23,6 +23,10 @@ export interface PendingRequest {
    * here.
    */
   readonly readsKeysHere?: true;
+  /** A membership change that waits until this member has caught up. */
+  readonly catchesUp?: true;
+  /** For such a change: the peers that were connected when it arrived, if the network reports them. */
+  readonly connectedPeers?: readonly MemberId[];
 }
 
 const NONE: readonly PendingRequest[] = [];

@@ -39,13 +39,18 @@ export function isLeaseQuery(request: ClientRequest): request is LeaseQuery {
 }
 
 /**
- * Only the leader receives heartbeat replies, so only it can check that a quorum survives the change. After
- * that check, the member that received the request proposes the change and responds once it has applied it.
+ * A quorum must survive these changes. Where the network reports no connections, only the leader can check that,
+ * by its heartbeats. The member that received the request then proposes the change, and responds once it has
+ * applied it.
  */
 export type QuorumQuery = RequestOf<"memberAdd" | "memberRemove">;
 
 export function isQuorumQuery(request: ClientRequest): request is QuorumQuery {
   return request.kind === "memberAdd" || request.kind === "memberRemove";
+}
+
+export function changesMembers(request: ClientRequest): boolean {
+  return isQuorumQuery(request) || request.kind === "memberPromote" || request.kind === "memberUpdate";
 }
 
 /** The membership change that a request asks for; null for all other requests. */

@@ -52,6 +52,7 @@ export interface WatchServerOptions {
   readonly packsWatchResponses: boolean;
   readonly seeksWatchedKeys: boolean;
   readonly keepsWatchedHistory: boolean;
+  readonly keepsChangesOnce: boolean;
 }
 
 const STREAM = describeState({
@@ -99,7 +100,9 @@ export class WatchServer {
     this.#options = options;
     this.#sendToStream = send;
     const state = "state" in from ? from.state : undefined;
-    this.#hub = "state" in from ? WatchHub.restore(from.state.hub) : new WatchHub(from.revision);
+    this.#hub = "state" in from
+      ? WatchHub.restore(from.state.hub, options.keepsChangesOnce)
+      : new WatchHub(from.revision, options.keepsChangesOnce);
     this.#state = STATE.load(state);
     for (const [id, { progressRequestCount }] of this.#state.streams) {
       if (progressRequestCount > 0) this.#progressRequested.add(id);

@@ -11,18 +11,21 @@ export interface Selection {
   readonly log: RevisionLogState;
   /** Each is in the log, or is 0 for none. */
   readonly numbers: Iterable<ChangeNumber>;
-  /** All changes from this one on are needed too. */
+  /** All changes from this one up to the log's `newestNumber` are needed too. */
   readonly from?: ChangeNumber;
 }
 
 /** For each slot of a page, 1 if its record is needed. */
 type Marks = Map<RecordPage, Uint8Array>;
 
-/** One read-only log for each selection. A record that several of them need is held once. */
-export function excerptsOf(selections: readonly Selection[]): RevisionLogState[] {
+/**
+ * One read-only log for each selection. A record that several of them need is held once.
+ * @param neededShareMin a page of which less is needed is not shared.
+ */
+export function excerptsOf(selections: readonly Selection[], neededShareMin = 1 / 2): RevisionLogState[] {
   const marks: Marks = new Map();
   const pageLists = selections.map((selection) => markPages(selection, marks));
-  const reduced = new Map([...marks].map(([page, slots]) => [page, reduce(page, slots)]));
+  const reduced = new Map([...marks].map(([page, slots]) => [page, reduce(page, slots, neededShareMin)]));
   return selections.map(({ log }, at) => withPages(log, pageLists[at]!.map((page) => reduced.get(page)!)));
 }
 
@@ -43,17 +46,17 @@ function markPages({ log, numbers, from = Infinity }: Selection, marks: Marks): 
     slotsOf(page)[page.slotFrom(number)] = 1;
   }
   for (const page of pages.slice(Math.max(0, indexOf(from)))) {
-    const slot = page.slotFrom(from);
-    if (slot < page.count) slotsOf(page).fill(1, slot);
+    const [slot, endSlot] = [page.slotFrom(from), page.slotFrom(log.newestNumber + 1)];
+    if (slot < endSlot) slotsOf(page).fill(1, slot, endSlot);
   }
   return [...used].sort((a, b) => a.firstNumber - b.firstNumber);
 }
 
 /** The page itself if that wastes little, or else a copy of its marked records. */
-function reduce(page: RecordPage, slots: Uint8Array): RecordPage {
+function reduce(page: RecordPage, slots: Uint8Array, neededShareMin: number): RecordPage {
   const neededBytes = slots.reduce((sum, mark, slot) => mark === 0 ? sum : sum + page.heldBytesAt(slot), 0);
   // A borrowed page would keep a whole snapshot in memory.
-  if (!page.isBorrowed && 2 * neededBytes >= page.heldBytes) return page;
+  if (!page.isBorrowed && neededBytes >= neededShareMin * page.heldBytes) return page;
   const copy = new RecordPage();
   for (let slot = 0; slot < slots.length; slot++) if (slots[slot] === 1) copy.addCopy(page, slot);
   copy.close();

@@ -307,14 +307,34 @@ export class RevisionLog {
     return numbers.reverse();
   }
 
-  /** The earlier puts that the changes from this number on have overwritten or deleted. */
-  *supersededFrom(from: ChangeNumber): Generator<ChangeNumber> {
-    for (let index = Math.max(0, this.#pageIndexOf(from)); index < this.#pages.length; index++) {
-      const page = this.#pages[index]!, count = this.#countOf(index);
-      for (let slot = page.slotFrom(from); slot < count; slot++) {
+  /** The earlier puts that the changes from `from` up to `end` have overwritten or deleted. */
+  *supersededFrom(from: ChangeNumber, end: ChangeNumber = Infinity): Generator<ChangeNumber> {
+    for (const { page, firstSlot, endSlot } of this.#slotsBetween(from, end)) {
+      for (let slot = firstSlot; slot < endSlot; slot++) {
         const { older } = page.linksAt(slot);
         if (older > 0 && older < from) yield older;
       }
+    }
+  }
+
+  /** The sum of `sizeOf` over the changes from `from` up to `end`. */
+  sizeBetween(from: ChangeNumber, end: ChangeNumber): number {
+    let sizeBytes = 0;
+    for (const { page, firstSlot, endSlot } of this.#slotsBetween(from, end)) {
+      for (let slot = firstSlot; slot < endSlot; slot++) sizeBytes += page.sizeAt(slot);
+    }
+    return sizeBytes;
+  }
+
+  *#slotsBetween(from: ChangeNumber, end: ChangeNumber) {
+    for (let index = Math.max(0, this.#pageIndexOf(from)); index < this.#pages.length; index++) {
+      const page = this.#pages[index]!;
+      if (page.firstNumber >= end) return;
+      yield {
+        page,
+        firstSlot: page.slotFrom(from),
+        endSlot: Math.min(this.#countOf(index), page.slotFrom(end)),
+      };
     }
   }
 

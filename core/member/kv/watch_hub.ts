@@ -14,6 +14,7 @@ import type { Changes } from "./changes.ts";
 import { type KeySpan, keySpanOf, type KeyText } from "./key_text.ts";
 import { KeptHistory, type KeptHistoryState, LAG_BYTES_MAX } from "./kept_history.ts";
 import type { KvStore } from "./kv_store.ts";
+import { OverlappingHistory } from "./overlapping_history.ts";
 import { firstIndex } from "./record_page.ts";
 import { SpanIndex } from "./span_index.ts";
 import type { StoredEvents, WatchEvent } from "./stored_events.ts";
@@ -144,16 +145,20 @@ export class WatchHub {
   readonly #behind = new Set<WatchStreamId>();
   /** The newest revision that was reported to the hub. It must get every one. */
   #notifiedRevision: Revision;
-  #kept = new KeptHistory();
+  #kept: KeptHistory;
 
-  /** @param revision the store's. */
-  constructor(revision: Revision) {
+  /**
+   * @param revision the store's.
+   * @param keepsChangesOnce false only in old runs; see behaviour.ts.
+   */
+  constructor(revision: Revision, keepsChangesOnce = true) {
     this.#notifiedRevision = revision;
+    this.#kept = keepsChangesOnce ? new KeptHistory() : new OverlappingHistory();
   }
 
-  static restore(state: WatchHubState): WatchHub {
+  static restore(state: WatchHubState, keepsChangesOnce = true): WatchHub {
     const hub = new WatchHub(state.heardRevision);
-    hub.#kept = new KeptHistory(state.kept);
+    hub.#kept = keepsChangesOnce ? new KeptHistory(state.kept) : new OverlappingHistory(state.kept);
     for (const { id, nextWatchId, watchers, behind } of state.streams) {
       const stream: Stream = { watchers: new Map(), behind: new Set(), isLate: false, nextWatchId };
       hub.#streams.set(id, stream);
@@ -278,6 +283,9 @@ export class WatchHub {
     if (spared.length === 0) return;
     const from = spared.reduce((first, { cursor }) => Math.min(first, cursor), revision);
     this.#kept.keep(store, revision, { from, prevKv: spared.some(({ prevKv }) => prevKv) });
+    if (this.#kept instanceof OverlappingHistory) return;
+    // What a watcher has found in the store so far may reach beyond the copy.
+    for (const watcher of spared) if (watcher.cursor > store.compactRevision) delete watcher.reading;
   }
 
   /** Call this after each step. It frees compacted history that has been read, or is over its budget. */
@@ -300,9 +308,9 @@ export class WatchHub {
     }
   }
 
-  /** The copy that a watcher reads instead of the store, if any. */
-  #keptFor(watcher: Watcher): KvStore | null {
-    return maySpare(watcher) ? this.#kept.storeWith(watcher.cursor) : null;
+  /** Whether a watcher reads a copy instead of the store. */
+  #readsKept(watcher: Watcher): boolean {
+    return maySpare(watcher) && this.#kept.has(watcher.cursor);
   }
 
   /**
@@ -312,7 +320,7 @@ export class WatchHub {
   onCompacted(revision: Revision): void {
     for (const streamId of this.#behind) {
       for (const watcher of this.#stream(streamId).behind) {
-        if (watcher.cursor <= revision && this.#keptFor(watcher) === null) overtake(watcher);
+        if (watcher.cursor <= revision && !this.#readsKept(watcher)) overtake(watcher);
       }
     }
   }
@@ -369,7 +377,8 @@ export class WatchHub {
   ): WatchResponse | null {
     const { behind } = this.#stream(streamId);
     for (const watcher of behind) {
-      const history = this.#keptFor(watcher) ?? store;
+      const history = this.#readsKept(watcher) ? this.#kept.open(watcher.cursor, step.pace) : store;
+      if (history === null) return null;
       if (watcher.cursor < history.compactRevision) {
         this.#leave(watcher);
         return responseTo(watcher, store, { compactRevision: store.compactRevision });

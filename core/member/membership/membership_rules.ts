@@ -26,11 +26,14 @@ export interface MembershipSituation {
    * voters connected.
    */
   readonly addsWithQuorum: boolean;
-  /** False if this member knows that the peer is down: its connection is closed, or it is silent. */
+  /** False if this member knows that the peer is silent. */
   readonly isConnected: (id: MemberId) => boolean;
 }
 
-/** Why the change is refused, with etcd's error; null when it may be proposed. */
+/**
+ * The check of a promotion, and of every change where the network reports no connections.
+ * @returns etcd's error, or null when the change may be proposed.
+ */
 export function refusalOfMembershipChange(
   change: MembershipChange,
   situation: MembershipSituation,
@@ -54,15 +57,19 @@ export function refusalOfMembershipChange(
   }
 }
 
+/** The connections of the member that was asked. */
+export interface Connections extends Pick<MembershipSituation, "members" | "addsWithQuorum"> {
+  /** Includes that member. */
+  readonly connected: readonly MemberId[];
+}
+
 /**
- * The check exactly as etcd 3.5.30 makes it: by the open connections of the member that was asked, whether or
- * not it leads. Everything else is checked when the entry is applied. (mayAddMember, mayRemoveMember)
- * @param connected includes that member.
+ * The check as etcd makes it: by the connections of the member that was asked, whether or not it leads. It comes
+ * before the checks of the member list. (mayAddMember, mayRemoveMember)
  */
 export function refusalByConnections(
   change: MembershipChange,
-  members: ClusterMembers,
-  connected: readonly MemberId[],
+  { members, connected, addsWithQuorum }: Connections,
 ): EtcdError | null {
   const { voters, started } = votersOf(members);
   const connectedCount = voters.filter(({ id }) => connected.includes(id)).length;
@@ -70,7 +77,10 @@ export function refusalByConnections(
     if (!change.member.isLearner && !isQuorum(started.length, voters.length + 1)) {
       return ETCD_ERRORS.memberNotEnoughStarted;
     }
-    if (!isQuorum(connectedCount, voters.length + 1)) return ETCD_ERRORS.unhealthy;
+    const isHealthy = addsWithQuorum
+      ? isQuorum(connectedCount, voters.length + 1)
+      : connectedCount === voters.length;
+    if (!isHealthy) return ETCD_ERRORS.unhealthy;
   }
   if (change.kind === "remove" && !members.get(change.id)?.isLearner) {
     const remaining = (list: readonly MemberInfo[]) => list.filter(({ id }) => id !== change.id).length;
@@ -79,6 +89,11 @@ export function refusalByConnections(
     if (losesConnection && !isQuorum(connectedCount - 1, voters.length - 1)) return ETCD_ERRORS.unhealthy;
   }
   return null;
+}
+
+export function hasConnectedQuorum(members: ClusterMembers, connected: readonly MemberId[]): boolean {
+  const { voters } = votersOf(members);
+  return isQuorum(voters.filter(({ id }) => connected.includes(id)).length, voters.length);
 }
 
 function isBehind(id: MemberId, { matchOf, lastIndex }: MembershipSituation): boolean {

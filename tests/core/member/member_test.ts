@@ -409,9 +409,11 @@ Deno.test("no running member can be removed, and none added, while the quorum wo
   }
 
   // The answers of etcd 3.4.23, at any member.
-  for (const request of [add(false), add(true)]) assert.equal(leader.ask(request), ETCD_ERRORS.unhealthy);
-  for (const member of [A, B]) {
-    assert.equal(leader.ask({ kind: "memberRemove", member }), ETCD_ERRORS.unhealthy);
+  const removals = [A, B].map((member) => ({ kind: "memberRemove", member } as const));
+  for (const request of [add(false), add(true), ...removals]) {
+    const requestId = leader.send(request);
+    exchangeMessages(leader, { [B]: acknowledge });
+    assert.equal(leader.responsesTo(requestId)[0]!.response, ETCD_ERRORS.unhealthy);
   }
   const removal = leader.send({ kind: "memberRemove", member: C });
   exchangeMessages(leader, { [B]: acknowledge });
@@ -419,12 +421,14 @@ Deno.test("no running member can be removed, and none added, while the quorum wo
   assert.equal(leader.responsesTo(removal)[0]!.response.kind, "ok");
 });
 
-Deno.test("a follower asks its leader whether a member may be removed, and then proposes the removal itself", () => {
+Deno.test("without reports of connections, a follower catches up, asks its leader, and then proposes a removal itself", () => {
   const member = new ManualMember(memberOptions(3));
   member.receive(message({ kind: "heartbeat", from: B, to: A, term: 5, commit: 3 }));
   const removal = () => {
     member.outputs.length = 0;
     const requestId = member.send({ kind: "memberRemove", member: C });
+    const [read] = member.sentTo(B).filter(({ kind }) => kind === "readIndex");
+    member.receive({ ...read!, kind: "readIndexReply", from: B, to: A, term: 5, index: 3 });
     const forwarded = member.outputs.find((output) => output.kind === "peerRequest")!;
     assert.equal(forwarded.to, B);
     const answer = (response: ForwardedResponse) =>
@@ -552,25 +556,21 @@ function refusalOfAddition(member: ManualMember, connectedPeers: readonly string
   return member.drainResponsesTo(99)[0]?.response.message ?? null;
 }
 
-Deno.test("a server's leader counts a silent peer as down, although its connection is open", () => {
-  const refusals = [true, false].map((checksSilence) =>
-    refusalOfAddition(leaderOfThree({ checksSilence }), [B, C])
-  );
-
-  assert.deepEqual(refusals, [ETCD_ERRORS.unhealthy.message, null]);
-});
-
 Deno.test("without the strict check, a closed connection prevents no addition", () => {
-  for (const checksSilence of [true, false]) {
-    assert.equal(refusalOfAddition(leaderOfThree({ checksSilence, strictReconfigCheck: false }), [B]), null);
-  }
+  assert.equal(refusalOfAddition(leaderOfThree({ strictReconfigCheck: false }), [B]), null);
 });
 
-Deno.test("with one of five connections closed, a server's follower refuses an addition only as release 3.4", () => {
-  const refusals = (["3.4", "3.5"] as const).map((release) => {
-    const member = new ManualMember(memberOptions(5, { checksSilence: true, release }));
-    return refusalOfAddition(member, [B, C, "0000000000000004"]);
+Deno.test("a leader still answers a server of release 0.10.0 that asks for its approval", () => {
+  const answers = [[B, C], [B]].map((connectedPeers) => {
+    const route = { from: B, to: A, startId: 1, requestNumber: 1 };
+    const outputs = leaderOfThree().handle({
+      ...route,
+      kind: "peerRequest",
+      request: ADDITION,
+      connectedPeers,
+    });
+    return outputs.find(({ kind }) => kind === "peerResponse").response;
   });
 
-  assert.deepEqual(refusals, [ETCD_ERRORS.unhealthy.message, null]);
+  assert.deepEqual(answers, [{ kind: "done" }, ETCD_ERRORS.unhealthy]);
 });

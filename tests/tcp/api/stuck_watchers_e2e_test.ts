@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import http from "node:http";
 import { createInterface } from "node:readline";
 import { Prng } from "#core/base/prng.ts";
-import { KEPT_BYTES_MAX } from "#core/member/kv/kept_history.ts";
+import { LAG_BYTES_MAX } from "#core/member/kv/kept_history.ts";
 import { askMember } from "#workers/tools/local_cluster/gateway.ts";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { withCluster } from "../../support/test_cluster.ts";
@@ -54,7 +54,7 @@ toolTest(
         if (canceled || eventCount === 100 * ROUND_COUNT) break;
       }
       response.destroy();
-      assert(grownBytes < KEPT_BYTES_MAX + GARBAGE_BYTES_MAX, `the member grew by ${grownBytes >> 20} MiB`);
+      assert(grownBytes < LAG_BYTES_MAX + GARBAGE_BYTES_MAX, `the member grew by ${grownBytes >> 20} MiB`);
       assert.equal(eventCount, 100 * ROUND_COUNT);
     }),
 );

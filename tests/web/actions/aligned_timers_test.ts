@@ -35,8 +35,8 @@ for (const [profile, rules] of [["etcd", "textbook"], ["teaching", "etcd"]]) {
   });
 }
 
-Deno.test("only a run that aligns ticks has format 16, and it replays to its hash", () => {
-  const run = newRun([3]);
+Deno.test("in behaviour 4, only a run that aligns ticks has format 16, and it replays to its hash", () => {
+  const run = newRun([3], { behaviour: 4 });
   const versionOf = () => JSON.parse(runFileToText(fileOf(run))).flotillaRun;
   run.act({ kind: "pin", member: run.sim.ids[0]!, deadlineTicks: 9, gesture: "align" });
   assert.equal(versionOf(), 15);

@@ -61,7 +61,7 @@ browserTest(
     await waitForLeader(page);
     const { members, returned, plan } = await frameOf(page);
     // A run of the gallery gave the plan: its broken rule stays with it.
-    assert.deepEqual(plan, { size: 5, profile: "etcd", rules: "textbook", seed: 3, behaviour: 4 });
+    assert.deepEqual(plan, { size: 5, profile: "etcd", rules: "textbook", seed: 3, behaviour: 5 });
     assert.equal(members.length, 5);
     assert.equal(returned, null);
     assert.equal(await page.evaluate(() => harness.get("k")), null);

@@ -97,6 +97,9 @@ const SNAPSHOT_MS_MAX = 60_000;
 /** An open stream has missed a heartbeat after this long. */
 const QUIET_MS_MAX = HEARTBEAT_MS + 500;
 
+/** Silence is counted in steps of this length, so that a pause of this process does not count against the peer. */
+const QUIET_STEP_MS = 200;
+
 /** Of the stream that this member dials. "otherMember": the URL leads to another member of this cluster. */
 export type LinkState = "up" | "silent" | "otherMember" | "down";
 
@@ -123,6 +126,9 @@ export class PeerLink {
   #incoming: PeerStream | null = null;
   /** Heartbeats sent to the peer since it was last heard. */
   #silentBeatCount = 0;
+  /** For how long this process has run since then. */
+  #quietMs = 0;
+  readonly #quietTimer = setInterval(() => this.#quietMs += QUIET_STEP_MS, QUIET_STEP_MS);
   /** When the stream last carried something; null unless the peer has accepted it. */
   #heardAtMs: number | null = null;
   #redialMs = REDIAL_MS_MIN;
@@ -173,11 +179,15 @@ export class PeerLink {
     return this.#outgoing !== null;
   }
 
-  /** Whether the peer's stream is open. A peer that has just returned counts before this member has redialled. */
+  /**
+   * Whether the peer's stream is open and has missed no heartbeat. A peer that has just returned counts before
+   * this member has redialled.
+   */
   get isActive(): boolean {
     if (this.#isCutIn || this.#isCutOut) return false;
     const hasJustDialled = this.connected && performance.now() - this.#attachedAtMs < 2 * REDIAL_MS_MAX;
-    return this.#heardAtMs !== null || hasJustDialled;
+    const isHeard = this.#heardAtMs !== null && this.#quietMs <= QUIET_MS_MAX;
+    return isHeard || hasJustDialled;
   }
 
   get urls(): readonly string[] {
@@ -267,6 +277,7 @@ export class PeerLink {
     this.#appendPace.clear();
     this.#entryPace?.clear();
     clearInterval(this.#heartbeatTimer);
+    clearInterval(this.#quietTimer);
     if (this.#redialTimer !== null) clearTimeout(this.#redialTimer);
     this.#hangUp(null);
     for (const post of this.#posts) post.destroy();
@@ -336,6 +347,7 @@ export class PeerLink {
     this.connection += 1;
     this.#redialMs = REDIAL_MS_MIN;
     this.#heardAtMs = performance.now();
+    this.#quietMs = 0;
     this.#version = headers.get("x-server-version") || this.#version;
     // etcd's streams begin without a content type.
     this.#isEtcd = !headers.has("content-type");
@@ -361,6 +373,7 @@ export class PeerLink {
 
   #onStreamBytes(frames: Uint8Array[] | null): void {
     this.#silentBeatCount = 0;
+    this.#quietMs = 0;
     const nowMs = this.#heardAtMs = performance.now();
     if (frames === null) return this.#hangUp("it sent a frame larger than the limit");
     for (const frame of frames) {
