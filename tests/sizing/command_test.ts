@@ -1,6 +1,7 @@
 // Tests the text and JSON output of `flotilla sizing`.
 
 import assert from "node:assert/strict";
+import { stripVTControlCharacters } from "node:util";
 import { paintFor, terminalWidth } from "#workers/tools/cli/paint.ts";
 import { parseCommand, UsageError } from "#workers/tools/cli/tool.ts";
 import { SIZING, sizing, withLocale } from "#workers/tools/sizing/main.ts";
@@ -109,7 +110,7 @@ const onTerminal = (line: string, env: Record<string, string> = { LANG: "C" }) =
   sizing(
     parseCommand(SIZING, withLocale(line.split(" "), new Map(Object.entries(env)))),
     paintFor(false),
-    80,
+    { columns: 80, rows: 200 },
   );
 
 Deno.test("a terminal gets the answers in 40 rows of 80 columns, and the rest with --details", () => {
@@ -123,6 +124,33 @@ Deno.test("a terminal gets the answers in 40 rows of 80 columns, and the rest wi
     assert.equal(onTerminal(`${line} --details`), printed(line));
   }
   assert.match(onTerminal("fra=3,ams=2"), /separate regions[^]*Site fra +STOP/);
+});
+
+Deno.test("the verdict is in view when the command ends, and is repeated only if it would not be", () => {
+  const lines = ["3", "3+2", "2+2+1", "1+1+1+1+1", "2,1L+2+2+1+1", "3 5", "2+2+1 --details", "3+2 --lang zh"];
+  for (const line of lines) {
+    const verdict = printed(line).split("\n── ")[1]!.split("\n")[1]!.slice(0, 12);
+    for (const [columns, rows] of [[80, 24], [50, 24], [80, 10], [120, 30], [100, 500], [0, 0]] as const) {
+      const output = sizing(parseCommand(SIZING, line.split(" ")), paintFor(true), { columns, rows });
+
+      const plain = stripVTControlCharacters(output).split("\n");
+      const wrapped = plain.flatMap((
+        row,
+      ) => [row, ...new Array(Math.ceil(terminalWidth(row) / (columns || 1e3) || 1) - 1)]);
+      const inView = wrapped.slice(rows === 0 ? 0 : 1 - rows);
+      assert.equal(
+        inView.filter((row) => row?.startsWith(verdict)).length,
+        1,
+        `${line} at ${columns}×${rows}`,
+      );
+    }
+  }
+});
+
+Deno.test("a repeated verdict keeps its placement, and the notice on how that was read", () => {
+  const output = sizing(parseCommand(SIZING, ["3", "5"]), paintFor(false), { columns: 80, rows: 24 });
+
+  assert.match(output, /── 3\+5 +Quorum 5 of 8\nThis is read as 3\+5[^─]*\nSurvives[^\n]*$/);
 });
 
 Deno.test("a terminal follows the locale, unless --lang or --json is given", () => {

@@ -25,7 +25,7 @@ import {
   UsageError,
 } from "../cli/tool.ts";
 import { descriptionJson, sizesJson } from "./json.ts";
-import { briefReport, descriptionReport, sizesReport } from "./report.ts";
+import { briefReport, descriptionReport, sizesReport, withVerdictInView } from "./report.ts";
 
 const TEXTS = { en: ANSWER_EN, zh: ANSWER_ZH };
 
@@ -121,13 +121,13 @@ export function withLocale(args: readonly string[], env: Pick<Deno.Env, "get">):
 }
 
 /**
- * @param columns the terminal's width; null for a pipe or a file.
+ * @param terminal its size; null for a pipe or a file.
  * @throws UsageError
  */
 export function sizing(
   { flags, operands }: ArgumentsOf<typeof SIZING>,
   paint: Paint,
-  columns: number | null = null,
+  terminal: { readonly columns: number; readonly rows: number } | null = null,
 ): string {
   const text = TEXTS[flags.lang];
   if (
@@ -138,8 +138,13 @@ export function sizing(
   }
   const description = descriptionOf({ flags, operands });
   if (flags.json) return JSON.stringify(descriptionJson(description, text), null, 2);
-  if (columns === null || flags.details) return descriptionReport(description, text, paint);
-  return briefReport(description, { text, paint, columns });
+  if (terminal === null) return descriptionReport(description, text, paint);
+  // A terminal whose size was never set reports 0.
+  const style = { text, paint, columns: terminal.columns || Infinity, rows: terminal.rows || Infinity };
+  const report = flags.details
+    ? descriptionReport(description, text, paint)
+    : briefReport(description, style);
+  return withVerdictInView(report, description, style);
 }
 
 function descriptionOf({ flags, operands }: Omit<ArgumentsOf<typeof SIZING>, "program">): Description {
@@ -198,9 +203,8 @@ if (import.meta.main) {
     const args = parseCommand(SIZING, isTerminal ? withLocale(words, Deno.env) : words);
     if (args.flags.verify || args.flags.measure !== null) return runForReal(args);
     expect(args.flags.etcd === null, "--etcd belongs to --verify or --measure");
-    // A terminal whose size was never set reports 0.
-    const columns = isTerminal ? Deno.consoleSize().columns || Infinity : null;
-    console.log(sizing(args, paintFor(isTerminal && !Deno.noColor), columns));
+    const terminal = isTerminal ? Deno.consoleSize() : null;
+    console.log(sizing(args, paintFor(isTerminal && !Deno.noColor), terminal));
     return 0;
   });
 }

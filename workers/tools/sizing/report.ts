@@ -1,5 +1,6 @@
 // The three answers as text for a terminal.
 
+import { stripVTControlCharacters } from "node:util";
 import { voterCountOf } from "#core/cluster/sites/placement.ts";
 import { printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";
 import { type Fact, secondsRange } from "#core/teaching/sizing/answers/answer.ts";
@@ -24,6 +25,8 @@ import { lossLabel, notesFor } from "#core/teaching/sizing/verdict.ts";
 import { type Paint, terminalWidth } from "../cli/paint.ts";
 
 const LINE_WIDTH = 100;
+/** Many shells have a prompt of two lines. */
+const PROMPT_ROWS = 2;
 
 export function sizesReport(text: AnswerStrings, paint: Paint): string {
   const { tolerance: { members, quorum, tolerated, quorumNote }, sizes } = text;
@@ -44,7 +47,7 @@ interface Style {
   readonly columns: number;
 }
 
-/** One screen: the three answers, the table and any notice. */
+/** The three answers, the table and any notice. */
 export function briefReport(description: Description, style: Style): string {
   const { text, paint, columns } = style;
   return [
@@ -55,6 +58,28 @@ export function briefReport(description: Description, style: Style): string {
     answerLines(text.questions.fit, fitAnswer(description, text), style),
     [paint.faint(wrapped(text.moreDetails, columns))],
   ].map((lines) => lines.join("\n")).join("\n\n");
+}
+
+/** If the verdict would scroll off the terminal, repeats it at the end, with what it is about. */
+export function withVerdictInView(
+  report: string,
+  description: Description,
+  style: Style & { readonly rows: number },
+): string {
+  const { text, paint, columns, rows } = style;
+  const lines = report.split("\n");
+  const fromVerdict = lines.slice(lines.indexOf(headingOf(text.questions.survive, paint)));
+  const rowCounts = fromVerdict.map((line) =>
+    Math.ceil(terminalWidth(stripVTControlCharacters(line)) / columns) || 1
+  );
+  if (rowCounts.reduce((sum, count) => sum + count) + PROMPT_ROWS <= rows) return report;
+  return [
+    report,
+    "",
+    headingOf(quorumLine(description, text), paint),
+    ...noticesFor(description, text, "survive").map((notice) => wrapped(notice, columns)),
+    paint.strong(wrapped(survivalAnswer(description, text).title, columns)),
+  ].join("\n");
 }
 
 export function descriptionReport(description: Description, text: AnswerStrings, paint: Paint): string {
@@ -85,19 +110,26 @@ export function descriptionReport(description: Description, text: AnswerStrings,
 
 function answerLines(question: string, answer: Fact, { paint, columns }: Style): string[] {
   return [
-    paint.faint(`── ${question}`),
+    headingOf(question, paint),
     paint.strong(wrapped(answer.title, columns)),
     wrapped(answer.text, columns),
   ];
 }
 
+function headingOf(title: string, paint: Paint): string {
+  return paint.faint(`── ${title}`);
+}
+
+function quorumLine({ placement }: Description, { tolerance }: AnswerStrings): string {
+  const quorum = tolerance.quorumOf(quorumOf(placement), voterCountOf(placement));
+  return `${printPlacement(placement)}   ${tolerance.quorum} ${quorum}`;
+}
+
 function summaryLines(description: Description, { text, columns }: Style): string[] {
   const { placement } = description;
-  const { summary, tolerance } = text;
+  const { summary } = text;
   return [
-    `${printPlacement(placement)}   ${tolerance.quorum} ${
-      tolerance.quorumOf(quorumOf(placement), voterCountOf(placement))
-    }`,
+    quorumLine(description, text),
     ...aligned(
       summaryOf(description, text).map(({ part, lines, assumed }) => {
         const value = part === "roundTrips" ? `${printRoundTrips(placement, "all")} ms` : lines.join(", ");
