@@ -88,3 +88,24 @@ async function openStill(page: Page, address: string, width?: number): Promise<v
   await page.emulateMedia({ reducedMotion: "reduce" });
   await open(page, address, width);
 }
+
+browserTest(
+  "withdrawing the answers moves nothing, and breaks no rule of axe",
+  "blank",
+  async ({ page, url }) => {
+    await openStill(page, `${url}#/lab?sites=1`);
+    const boxes = () =>
+      page.locator("[data-answer], [data-part], main footer").evaluateAll((all) =>
+        all.map((one) => JSON.stringify(one.getBoundingClientRect()))
+      );
+    await page.getByLabel(/Members per (site|zone)/).fill("3 masters + 2");
+    const before = await boxes();
+
+    await page.keyboard.type(" nodes\n");
+
+    await page.locator("[data-no-answer] h2").waitFor();
+    assert.equal(await page.locator("[data-answer=survive] h2").isVisible(), false);
+    assert.deepEqual(await boxes(), before);
+    assert.deepEqual(await violationsOf(page, "main"), []);
+  },
+);

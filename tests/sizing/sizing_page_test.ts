@@ -17,9 +17,9 @@ pageTest("a visitor picks a size, describes a cluster, and shares it", STILL, as
   await assertRow(page, "two-members", "3–5 ms | 3–5 ms | 3–5 ms | 0–3 s");
 
   await field.fill("2＋2");
-  await field.fill("<b>=2");
-  await page.getByText("cannot name a site").waitFor();
   await assertRow(page, "link:A-B", "all writes stop");
+  await field.fill("<b>=2");
+  await page.getByRole("alert").getByText("“<b>” cannot name a site").waitFor();
   await field.fill("fra=3, ams=2");
   await field.fill("fra=2,ams=2,C=1");
   await press(page, /^Round trips/);

@@ -4,11 +4,8 @@ import type { HTMLInputAttributes } from "svelte/elements";
 
 interface Props extends HTMLInputAttributes {
   readonly label: string;
-  /** Why the value is refused. */
-  readonly error?: string | null;
 }
-let { label, error = null, value = $bindable(), ...attributes }: Props = $props();
-const errorId = $props.id();
+let { label, value = $bindable(), ...attributes }: Props = $props();
 </script>
 
 <div class="region gap-2">
@@ -19,10 +16,7 @@ const errorId = $props.id();
       autocomplete="off"
       autocapitalize="off"
       spellcheck="false"
-      aria-invalid={error !== null}
-      aria-describedby={error === null ? undefined : errorId}
       {...attributes}
       bind:value />
   </label>
-  {#if error !== null}<p class="warn" id={errorId} role="alert">{error}</p>{/if}
 </div>

@@ -26,7 +26,8 @@ Deno.test("on the main pages, only a field's error is an alert", () => {
     "pages/attach/panels/ConnectForm.svelte",
     "pages/attach/panels/KeysPane.svelte",
     "pages/lessons/StepColumn.svelte",
-    "pages/sizing/description/PlacementInput.svelte",
+    "pages/sizing/description/FieldNote.svelte",
     "pages/sizing/description/QuantityInput.svelte",
+    "watch/parts/actions/PlacementMenu.svelte",
   ]);
 });

@@ -73,3 +73,26 @@ pageTest(
     await page.waitForFunction(() => flotilla.cuts().length === 6);
   },
 );
+
+pageTest(
+  "the placement form keeps its answer during typing, and never starts a refused text's beginning",
+  "site",
+  async ({ page }) => {
+    await openPlayground(page);
+    await page.locator("[data-placement]").click();
+    const form = page.locator("[data-placement-form]");
+    await page.getByLabel("Members per site").fill("");
+
+    await page.keyboard.type("3 masters + 2 nodes");
+    await expect(form.getByRole("textbox")).toHaveCount(2);
+    await expect(form.getByRole("alert")).toHaveCount(0);
+    await page.keyboard.press("Enter");
+
+    await form.getByRole("alert").getByText("“masters” and “nodes”").waitFor();
+    await expect(form.getByRole("textbox")).toHaveCount(1);
+    await expect(page.locator("[data-member=infra4]")).toHaveCount(0);
+    await form.getByRole("button", { name: "2+2+1" }).click();
+    await expect(page.getByLabel("Members per site")).toHaveValue("2+2+1");
+    await expect(form.getByRole("alert")).toHaveCount(0);
+  },
+);

@@ -22,12 +22,13 @@ let { question, answer, link, text, children }: Props = $props();
 const sizing = getSizing();
 const isFirst = $derived(question === "survive");
 const counts = $derived(sizing.description.placement.sites.map(({ voters, learners }) => voters + learners));
+const spoken = $derived(
+  isFirst ? text.answers.sentences([withFullStop(text.placement(counts)), answer.title]) : answer.title,
+);
 </script>
 
 <!-- A new placement is followed by what it survives, even if that is the same as before. -->
-<Spoken
-  text={isFirst ? text.answers.sentences([withFullStop(text.placement(counts)), answer.title]) : answer.title}
-  onlyChanges />
+<Spoken text={sizing.refusal ? "" : spoken} onlyChanges />
 <section class:isFirst data-answer={question} aria-label={text.answers.questions[question]}>
   <p class="question bold muted mb-6">
     {isFirst ? text.placement(counts) : text.answers.questions[question]}

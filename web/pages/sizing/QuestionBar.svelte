@@ -27,7 +27,7 @@ const sizing = getSizing();
     {@const answer = answers[question]}
     <button type="button" aria-current={question === current} onclick={() => goTo(question)}>
       {text.answers.questions[question]}
-      {#if answer}<span class:bad={answer.isBad}>{answer.short}</span>{/if}
+      {#if answer}<span class:bad={answer.isBad} class:withdrawn={sizing.refusal}>{answer.short}</span>{/if}
     </button>
   {/each}
   <button type="button" class="sizes hstack gap-4" aria-expanded={sizing.showsSizes} onclick={toggleSizes}>

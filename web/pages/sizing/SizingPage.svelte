@@ -21,6 +21,7 @@ import HelpMeChoose from "./description/HelpMeChoose.svelte";
 import Dialog from "#web/kit/Dialog.svelte";
 import { sizingEn } from "./en.ts";
 import FitSection from "./fit/FitSection.svelte";
+import NoAnswer from "./NoAnswer.svelte";
 import QuestionBar, { type Question, QUESTIONS } from "./QuestionBar.svelte";
 import SizingNav from "./SizingNav.svelte";
 import SpeedSection from "./speed/SpeedSection.svelte";
@@ -123,15 +124,18 @@ async function toggleSizes(): Promise<void> {
     </div>
     <div class="answers">
       <QuestionBar {current} answers={{ fast: speed, fit }} {goTo} {toggleSizes} {text} />
-      {#if sizing.ignored.length > 0}
-        <p class="warn break-anywhere mt-12" {@attach announced}>
-          {text.editor.ignoredInLink(sizing.ignored)}
-        </p>
-      {/if}
-      {#if sizing.showsSizes}<SizesSection onexample={() => goTo("survive")} {guide} {text} />{/if}
-      <SurviveSection {text} />
-      <SpeedSection answer={speed} {edit} {guide} {text} />
-      <FitSection answer={fit} {edit} {guide} {text} />
+      {#if sizing.refusal}<NoAnswer refusal={sizing.refusal} {text} />{/if}
+      <div class:withdrawn={sizing.refusal}>
+        {#if sizing.ignored.length > 0}
+          <p class="warn break-anywhere mt-12" {@attach announced}>
+            {text.editor.ignoredInLink(sizing.ignored)}
+          </p>
+        {/if}
+        {#if sizing.showsSizes}<SizesSection onexample={() => goTo("survive")} {guide} {text} />{/if}
+        <SurviveSection {text} />
+        <SpeedSection answer={speed} {edit} {guide} {text} />
+        <FitSection answer={fit} {edit} {guide} {text} />
+      </div>
       {#if narrow.current}<Actions isPinned {text} />{/if}
       <footer class="hstack wrap ruled">
         <a class="quiet-link" href={guide}>{text.footer.guide}</a>

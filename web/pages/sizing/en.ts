@@ -38,6 +38,8 @@ export const sizingEn = {
     done: "Show the answers",
     assumed: (parts: readonly string[]) => `Assumed: ${parts.join(", ").toLowerCase()}`,
     ignored: (field: string) => `“${field}” is ignored.`,
+    noAnswer: (field: string) => `To get an answer, correct “${field}”.`,
+    discard: "Undo my edit",
     members: "Members per site",
     voter: "Voter",
     learner: "Learner",

@@ -20,12 +20,20 @@ async function copyLink(): Promise<void> {
 </script>
 
 <div class="set-up" class:isPinned>
-  <a class="btn primary big full-width" href={setupHash(sizing.description)}>
+  <a
+    class="btn primary big full-width"
+    role={sizing.isUnfinished ? "link" : undefined}
+    aria-disabled={sizing.refusal && true}
+    href={sizing.isUnfinished ? undefined : setupHash(sizing.description)}>
     {sizing.description.placement.sites.some(({ learners }) => learners > 0) ? text.setUpVoters : text.setUp}
   </a>
 </div>
 <div class="others hstack spread wrap accent-text">
-  <button type="button" class="quiet-link" onclick={() => (sizing.dialog = "verify")}>
+  <button
+    type="button"
+    class="quiet-link"
+    aria-disabled={sizing.refusal && true}
+    onclick={() => sizing.isUnfinished || (sizing.dialog = "verify")}>
     {text.verify.title}
   </button>
   <button type="button" class="quiet-link" onclick={copyLink}>
@@ -52,5 +60,9 @@ async function copyLink(): Promise<void> {
 }
 button {
   min-height: 44px;
+}
+button[aria-disabled] {
+  color: var(--ink-3);
+  cursor: default;
 }
 </style>

@@ -2,7 +2,6 @@
 // The description in a narrow window: a card, which opens the form.
 import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { summaryOf } from "#core/teaching/sizing/answers/summary.ts";
-import { getPage } from "#web/app/page.svelte.ts";
 import type { SizingStrings } from "../en.ts";
 import { getSizing } from "../sizing.svelte.ts";
 import { lettered } from "./edit_sites.ts";
@@ -10,7 +9,7 @@ import Problems from "./Problems.svelte";
 
 let { text }: { text: SizingStrings } = $props();
 const sizing = getSizing();
-const page = getPage();
+const refusal = $derived(sizing.edits.refusalIn("sites"));
 const parts = $derived(summaryOf(sizing.description, text.answers));
 const counts = $derived(sizing.description.placement.sites.map(({ voters, learners }) => voters + learners));
 const assumed = $derived(
@@ -24,9 +23,9 @@ const assumed = $derived(
   aria-haspopup="dialog"
   onclick={() => (sizing.dialog = "description")}>
   <b class="text-xl break-anywhere">
-    {printPlacement({ sites: lettered(sizing.description.placement.sites) })}
+    {refusal ? "?" : printPlacement({ sites: lettered(sizing.description.placement.sites) })}
   </b>
-  <span class="grow region">
+  <span class="grow region" class:withdrawn={refusal}>
     <span>{text.placement(counts)}</span>
     <span class="small-label">
       {[parts[0]!.lines[0], ...(assumed.length > 0 ? [text.editor.assumed(assumed)] : [])].join(" · ")}
@@ -34,10 +33,7 @@ const assumed = $derived(
   </span>
   <span class="accent-text nowrap">{text.editor.edit}</span>
 </button>
-{#if sizing.dialog === null}
-  {#if sizing.sites.error}<p class="warn text-xs mt-8">{page.text.reason(sizing.sites.error)}</p>{/if}
-  <Problems {text} />
-{/if}
+{#if sizing.dialog === null}<Problems {text} />{/if}
 
 <style>
 button {

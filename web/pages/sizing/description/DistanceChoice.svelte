@@ -21,13 +21,6 @@ const chosen = $derived.by(() => {
     sitePairs(sites.length).every(([a, b]) => roundTripsMs[a]![b] === ROUND_TRIPS_MS[name]),
   );
 });
-
-function choose(name: (typeof NAMES)[number]): void {
-  sizing.roundTrips = new Map([
-    ["all", ROUND_TRIPS_MS[name]],
-    ...[...sizing.roundTrips].filter(([key]) => key === "local"),
-  ]);
-}
 </script>
 
 {#if description && description.placement.sites.length > 1}
@@ -36,5 +29,5 @@ function choose(name: (typeof NAMES)[number]): void {
     words={NAMES}
     names={text.editor.distances}
     value={chosen ?? null}
-    {choose} />
+    choose={(name) => sizing.setDistance(ROUND_TRIPS_MS[name])} />
 {/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
 // The input for one field of the description.
-import { invalidFields } from "#core/teaching/sizing/model/description.ts";
+import { statedValue } from "#core/teaching/sizing/model/description.ts";
 import type { SizingStrings } from "../en.ts";
 import { getSizing } from "../sizing.svelte.ts";
 import QuantityInput from "./QuantityInput.svelte";
@@ -21,7 +21,10 @@ const sizing = getSizing();
 
 <QuantityInput
   label={label ?? text.fields[name]}
+  edits={sizing.edits}
+  field={name}
   value={sizing.fields[name] ?? ""}
   {assumed}
-  error={invalidFields(sizing.description.stated).includes(name) ? text.answers.invalid[name] : null}
-  change={(typed) => sizing.set({ [name]: typed || null })} />
+  canRead={(typed) => statedValue({ ...sizing.description.stated, fields: { [name]: typed } }, name) !== null}
+  error={text.answers.invalid[name]}
+  change={(typed) => (sizing.fields = { ...sizing.fields, [name]: typed || null })} />

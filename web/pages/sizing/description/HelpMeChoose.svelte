@@ -6,6 +6,8 @@ import { survivalAnswer } from "#core/teaching/sizing/answers/survival.ts";
 import { describe, type Description } from "#core/teaching/sizing/model/description.ts";
 import { parseMs, parsePercent, rounded } from "#core/teaching/sizing/model/quantities.ts";
 import { type Requirements, smallestPlacement } from "#core/teaching/sizing/model/sizes_compared.ts";
+import { onDestroy } from "svelte";
+import { Edits } from "#web/kit/edits.svelte.ts";
 import Choice from "../Choice.svelte";
 import type { SizingStrings } from "../en.ts";
 import FactText from "../FactText.svelte";
@@ -49,13 +51,19 @@ function want(change: Partial<Requirements>): void {
 }
 
 function use({ stated }: Description): void {
-  sizing.sites.set(stated.sites);
+  sizing.setSites(stated.sites);
   sizing.roundTrips = stated.roundTrips;
   sizing.showsSizes = false;
   sizing.dialog = null;
 }
 
-const isAvailabilityWrong = $derived(availability !== "" && (wanted.availability ?? Infinity) > 1);
+const edits = new Edits(() => sizing.requirements);
+const refusal = $derived(edits.refusals.find(({ stands }) => stands));
+const errors = $derived({ availability: text.answers.invalid.up, latencyMsMax: words.badLatency });
+// The dialog must not open again with the beginning of a refused text.
+onDestroy(() => {
+  for (const { field, before } of edits.refusals) want({ [field]: before[field as keyof typeof errors] });
+});
 </script>
 
 <div class="vstack gap-4 items-left">
@@ -87,27 +95,50 @@ const isAvailabilityWrong = $derived(availability !== "" && (wanted.availability
   <div class="vstack gap-6 mt-8">
     <QuantityInput
       label={words.availability}
+      {edits}
+      field="availability"
       value={availability}
       assumed={words.any}
-      error={isAvailabilityWrong ? text.answers.invalid.up : null}
+      canRead={(typed) => (parsePercent(typed) ?? Infinity) <= 1}
+      error={errors.availability}
       change={(typed) => want({ availability: parsePercent((availability = typed)) })} />
     <QuantityInput
       label={words.latency}
+      {edits}
+      field="latencyMsMax"
       value={latency}
       assumed={words.any}
-      error={latency !== "" && wanted.latencyMsMax === null ? words.badLatency : null}
+      canRead={(typed) => parseMs(typed) !== null}
+      error={errors.latencyMsMax}
       change={(typed) => want({ latencyMsMax: parseMs((latency = typed)) })} />
   </div>
 </details>
-<div class="section hstack spread wrap gap-12" {@attach announcedOnChange}>
-  {#if typeof result === "string"}
-    {@const lacksSites = wanted.besidesSite !== null && wanted.siteCount < 3}
-    <FactText fact={{ title: words.impossible, text: words.why[lacksSites ? "sites" : result] }} />
-  {:else}
-    {@const name = printPlacement(result.placement)}
-    <FactText fact={{ title: words.enough(name), text: survivalAnswer(result, text.answers).title }} />
-    <button type="button" class="btn primary multiline" onclick={() => use(result)}>
-      {text.compare.use(name)}
-    </button>
-  {/if}
+<div class="result">
+  {#if refusal}<p class="refusal sub">{errors[refusal.field as keyof typeof errors]}</p>{/if}
+  <div class="section hstack spread wrap gap-12" class:withdrawn={refusal} {@attach announcedOnChange}>
+    {#if typeof result === "string"}
+      {@const lacksSites = wanted.besidesSite !== null && wanted.siteCount < 3}
+      <FactText fact={{ title: words.impossible, text: words.why[lacksSites ? "sites" : result] }} />
+    {:else}
+      {@const name = printPlacement(result.placement)}
+      <FactText fact={{ title: words.enough(name), text: survivalAnswer(result, text.answers).title }} />
+      <button type="button" class="btn primary multiline" onclick={() => use(result)}>
+        {text.compare.use(name)}
+      </button>
+    {/if}
+  </div>
 </div>
+
+<style>
+.result {
+  position: relative;
+}
+.refusal {
+  position: absolute;
+  bottom: 0;
+}
+/* The field's own note says the same. */
+details:focus-within + .result .refusal {
+  display: none;
+}
+</style>

@@ -33,7 +33,7 @@ function dropTarget(site: number) {
     ondragleave: () => (target = null),
     ondrop(event: DragEvent) {
       event.preventDefault();
-      sizing.sites.set(withMemberIn(sites, site, dragged));
+      sizing.setSites(withMemberIn(sites, site, dragged));
       endDrag();
     },
   };
@@ -45,7 +45,7 @@ function press({ target }: Event, site: number): void {
     const members = placedMembers({ sites }).filter((member) => member.site === site);
     picked = members.find((member) => member.isLearner === isLearner) ?? members[0];
   } else if (picked.site === site) picked = undefined;
-  else sizing.sites.set(withMemberIn(sites, site, picked));
+  else sizing.setSites(withMemberIn(sites, site, picked));
 }
 
 function pressByKey(event: KeyboardEvent, site: number): void {
@@ -66,15 +66,15 @@ function endDrag(): void {
 }
 </script>
 
-<div class="editor region gap-8 ruled" oninput={() => sizing.leaveTable()}>
+<div class="editor region gap-8 ruled">
   <div class="hstack spread text-sm">
     <label class="muted" for={id}>{text.editor.members}</label>
     <button type="button" class="in-text touch-target" onclick={() => (sizing.dialog = "choose")}>
       {text.choose.title}
     </button>
   </div>
-  <PlacementInput {id} typed={sizing.sites} />
-  <div class="hstack wrap gap-6 can-shrink">
+  <PlacementInput {id} field="sites" />
+  <div class="hstack wrap gap-6 can-shrink" class:withdrawn={sizing.edits.refusalIn("sites")?.stands}>
     {#each sites as { name }, site (site)}
       <!-- Firefox drags nothing out of a real button. -->
       <div
@@ -110,7 +110,7 @@ function endDrag(): void {
         aria-label={text.editor.addSite}
         aria-disabled={isFull && !picked}
         title={isFull ? text.editor.full : text.editor.addSite}
-        onclick={() => (isFull && !picked) || sizing.sites.set(withMemberIn(sites, sites.length, picked))}
+        onclick={() => (isFull && !picked) || sizing.setSites(withMemberIn(sites, sites.length, picked))}
         {...dropTarget(sites.length)}>
         <Icon name="plus" />
       </button>

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Fields that cannot be read, for when their editors are out of sight. The answers use assumed values
+// A link's fields that cannot be read, for when their editors are out of sight. The answers use assumed values
 // instead.
 import { invalidFields } from "#core/teaching/sizing/model/description.ts";
 import type { SizingStrings } from "../en.ts";

@@ -5,6 +5,7 @@ import { placementWith } from "#core/teaching/sizing/model/round_trips.ts";
 import { namesFor } from "#core/teaching/sizing/nearest_better.ts";
 import type { SizingStrings } from "../en.ts";
 import { roundTripIn } from "../link.ts";
+import { roundTripField, withRoundTrip } from "../refusals.ts";
 import { getSizing } from "../sizing.svelte.ts";
 import DistanceChoice from "./DistanceChoice.svelte";
 import QuantityInput from "./QuantityInput.svelte";
@@ -28,18 +29,24 @@ function inputText(key: string): string {
   const ms = sizing.roundTrips.get(key) ?? null;
   return roundTripIn(typed[key] ?? "") === ms ? (typed[key] ?? "") : ms === null ? "" : `${ms} ms`;
 }
+
+function change(key: string, value: string): void {
+  typed[key] = value;
+  sizing.roundTrips = withRoundTrip(sizing.roundTrips, key, roundTripIn(value));
+}
 </script>
 
 <DistanceChoice {text} />
 {#each [...sitePairs(names.length), [0, 0] as const] as [a, b] (`${a}-${b}`)}
   {@const key = a === b ? "local" : `${a}-${b}`}
-  {@const value = inputText(key)}
-  {@const isWrong = value !== "" && roundTripIn(value) === null}
   <QuantityInput
     label={a === b ? text.editor.local : `${names[a]}–${names[b]}`}
-    {value}
+    edits={sizing.edits}
+    field={roundTripField(key)}
+    value={inputText(key)}
     assumed="{roundTripsMs[a]![b]} ms"
-    error={isWrong ? text.editor.badRoundTrip(ROUND_TRIP_MS_MAX) : null}
-    change={(value) => sizing.setRoundTrip(key, roundTripIn((typed[key] = value)))} />
+    canRead={(value) => roundTripIn(value) !== null}
+    error={text.editor.badRoundTrip(ROUND_TRIP_MS_MAX)}
+    change={(value) => change(key, value)} />
 {/each}
 <p class="small-label">{text.editor.pingHint}</p>

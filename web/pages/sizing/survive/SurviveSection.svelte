@@ -1,5 +1,6 @@
 <script lang="ts">
 // "What does it survive?": the table, the selected row at play or a second placement, and a suggestion.
+import { placementOf } from "#core/cluster/sites/placement.ts";
 import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { distanceGuess } from "#core/teaching/sizing/answers/speed.ts";
 import { outageFact, suggestionFor, survivalAnswer } from "#core/teaching/sizing/answers/survival.ts";
@@ -8,9 +9,11 @@ import { MediaQuery } from "svelte/reactivity";
 import AnswerSection from "../AnswerSection.svelte";
 import DistanceChoice from "../description/DistanceChoice.svelte";
 import PlacementInput from "../description/PlacementInput.svelte";
+import { getPage } from "#web/app/page.svelte.ts";
 import Dialog from "#web/kit/Dialog.svelte";
 import type { SizingStrings } from "../en.ts";
 import FactText from "../FactText.svelte";
+import { placementError } from "../refusals.ts";
 import { getSizing } from "../sizing.svelte.ts";
 import { firstLine, linesOf } from "./lines.ts";
 import LossTable from "./LossTable.svelte";
@@ -19,6 +22,7 @@ import VerifySteps from "./VerifySteps.svelte";
 
 let { text }: { text: SizingStrings } = $props();
 const sizing = getSizing();
+const page = getPage();
 const id = $props.id();
 const wide = new MediaQuery("min-width: 1200px");
 const { description, compared } = $derived(sizing);
@@ -31,6 +35,8 @@ const suggestion = $derived(suggestionFor(description, text.answers));
 const outage = $derived(outageFact(description, text.answers));
 const notes = $derived(text.answers.tolerance.notes);
 const guess = $derived(distanceGuess(description, text.answers));
+const refusal = $derived(sizing.edits.refusalIn("vs"));
+const error = $derived(refusal?.stands ? placementError(refusal.text) : null);
 let showsAssumptions = $state(false);
 
 function select(key: string): void {
@@ -40,19 +46,23 @@ function select(key: string): void {
 function toggleComparison(): void {
   sizing.isComparing = !sizing.isComparing;
   if (sizing.isComparing && suggestion) sizing.roundTrips = suggestion.better.stated.roundTrips;
-  sizing.comparedSites.type(suggestion ? printPlacement(suggestion.better.placement) : "2+2+1");
+  sizing.compareWith((suggestion?.better.placement ?? placementOf([2, 2, 1])).sites);
 }
 
 function use({ placement, stated }: Description): void {
   sizing.roundTrips = stated.roundTrips;
-  sizing.sites.set(placement.sites);
+  sizing.setSites(placement.sites);
   sizing.isComparing = false;
 }
 </script>
 
 {#snippet player()}<RowPlayer {description} row={line.row} {isBeside} {text} />{/snippet}
 {#snippet useButton(other: Description)}
-  <button type="button" class="btn multiline break-anywhere" onclick={() => use(other)}>
+  <button
+    type="button"
+    class="btn multiline break-anywhere"
+    class:withdrawn={sizing.isComparing && error}
+    onclick={() => use(other)}>
     {text.compare.use(printPlacement(other.placement))}
   </button>
 {/snippet}
@@ -66,13 +76,16 @@ function use({ placement, stated }: Description): void {
   {/if}
   <div class="flex-column">
     {#if sizing.isComparing}
-      <div class="vstack gap-24 mt-20">
-        {#if compared && wide.current && sites.length + compared.placement.sites.length <= 7}
-          <LossTable clusters={[description, compared]} {text} />
-        {:else}
-          <LossTable clusters={[description]} {text} />
-          {#if compared}<LossTable clusters={[compared]} {text} />{/if}
-        {/if}
+      <div class="compared mt-20">
+        {#if error}<p class="refusal warn break-anywhere">{page.text.reason(error)}</p>{/if}
+        <div class="vstack gap-24" class:withdrawn={error}>
+          {#if compared && wide.current && sites.length + compared.placement.sites.length <= 7}
+            <LossTable clusters={[description, compared]} {text} />
+          {:else}
+            <LossTable clusters={[description]} {text} />
+            {#if compared}<LossTable clusters={[compared]} {text} />{/if}
+          {/if}
+        </div>
       </div>
     {:else}
       <div class="mt-20" class:isBeside>
@@ -106,8 +119,10 @@ function use({ placement, stated }: Description): void {
     <div class="suggestion hstack wrap gap-12 mt-16" class:isComparing={sizing.isComparing}>
       {#if sizing.isComparing}
         <label class="bold" for={id}>{text.compare.with}</label>
-        <div class="other vstack gap-4"><PlacementInput {id} typed={sizing.comparedSites} /></div>
-        <p class="words sub">{compared ? survivalAnswer(compared, text.answers).title : ""}</p>
+        <div class="other vstack gap-4"><PlacementInput {id} field="vs" /></div>
+        <p class="words sub" class:withdrawn={error}>
+          {compared ? survivalAnswer(compared, text.answers).title : ""}
+        </p>
         {#if compared}{@render useButton(compared)}{/if}
       {:else}
         <div class="words">
@@ -142,6 +157,12 @@ function use({ placement, stated }: Description): void {
 /* Above the table, so that it stays in place while typing changes the rows. */
 .isComparing {
   order: -1;
+}
+.compared {
+  position: relative;
+}
+.refusal {
+  position: absolute;
 }
 .under {
   padding: var(--s-8) 0 0 var(--s-8);

@@ -14,8 +14,8 @@ const { description } = $derived(sizing);
 const EXAMPLES = ["3", "3+2", "2+2+1", "3+1L"];
 
 function show(example: string): void {
-  sizing.sites.type(example);
-  sizing.leaveTable();
+  sizing.typePlacement("sites", example);
+  sizing.edits.end();
   onexample();
 }
 </script>
@@ -31,7 +31,7 @@ function show(example: string): void {
   <FaultToleranceTable
     language={page.language}
     {description}
-    own={{ size: voterCountOf(description.placement), choose: (sites) => sizing.sites.set(sites) }} />
+    own={{ size: voterCountOf(description.placement), choose: (sites) => sizing.setSites(sites) }} />
   {#if page.phone}{@render advice()}{/if}
   <div class="hstack wrap gap-8 mt-12">
     <div class="words"><FactText fact={text.bySize.sites} /></div>
