@@ -1,4 +1,5 @@
-// Merges the matches by name and by content into the list that the visitor sees, grouped by kind.
+// Merges the matches by name and by content into the list that the visitor sees: the best three, and then the
+// others by kind.
 
 import type { LanguageCode } from "../addresses/place.ts";
 import { find } from "./find.ts";
@@ -8,6 +9,7 @@ import { searchTerms } from "./search_terms.ts";
 import type { TextSearch } from "./text_search.ts";
 import { paletteZh } from "./zh.ts";
 
+const BEST_COUNT = 3;
 /** Limit of entries of each kind, so that no kind hides the others. */
 const SHOWN_MAX = 7;
 /** A page that ranks this high is listed first. It would otherwise follow the whole group of guide sections. */
@@ -50,15 +52,23 @@ export function resultsFor(question: string, { language, entries, texts }: Searc
     ...named,
   ];
   const answers = [...new Map(ordered.map((entry) => [`${entry.kind} ${entry.id}`, entry])).values()];
-  // The kind of the best match comes first.
-  return (isSearch ? [...new Set(answers.map(({ kind }) => kind))] : KINDS).flatMap((kind) => {
-    const group = answers.filter((entry) => entry.kind === kind);
-    // In a search, possible actions come before those that are off. Otherwise they keep the menus' order.
-    const sorted = isSearch
-      ? [...group.filter(({ isOff }) => !isOff), ...group.filter(({ isOff }) => isOff)]
-      : group;
-    return sorted.slice(0, SHOWN_MAX);
-  });
+  if (!isSearch) {
+    return KINDS.flatMap((kind) => answers.filter((entry) => entry.kind === kind).slice(0, SHOWN_MAX));
+  }
+  const sorted = withPossibleFirst(answers);
+  const shown = sorted.filter((entry) =>
+    sorted.filter(({ kind }) => kind === entry.kind).indexOf(entry) < SHOWN_MAX
+  );
+  const [best, others] = [shown.slice(0, BEST_COUNT), shown.slice(BEST_COUNT)];
+  // The last of the best continues as its kind's group, which saves a heading.
+  const kinds = new Set([...best.slice(-1), ...others].map(({ kind }) => kind));
+  return [...best, ...[...kinds].flatMap((kind) => others.filter((entry) => entry.kind === kind))];
+}
+
+/** Among the places of each kind, possible actions take the first ones, before those that are off. */
+function withPossibleFirst(entries: readonly Entry[]): Entry[] {
+  const waiting = entries.toSorted((one, other) => Number(one.isOff ?? false) - Number(other.isOff ?? false));
+  return entries.map(({ kind }) => waiting.splice(waiting.findIndex((entry) => entry.kind === kind), 1)[0]!);
 }
 
 /** Chinese tutorials have fixed words for their topics, such as 扩容, which the guide also uses in other senses. */

@@ -16,6 +16,13 @@ const CHINESE_STOP_WORDS =
 const NUMBERS = "zero one two three four five six seven eight nine".split(" ");
 const CHINESE_NUMBERS = "零一两三四五六七八九";
 
+const COUNT = `\\b(?:\\d|${NUMBERS.join("|")})\\b`;
+/** In a text whose synonyms and Chinese numerals are replaced. */
+const LOSSES = [
+  `(?<lost>${COUNT}) (?:out )?of (?:(?:my|our|the) )?(?<size>${COUNT})`,
+  `(?<size>${COUNT})(?: |member|cluster|\\p{sc=Han}){0,12}fail[ 了]*(?<lost>${COUNT})`,
+].map((pattern) => new RegExp(pattern, "gu"));
+
 export const CHINESE = /\p{Script=Han}/u;
 
 export function searchTerms(text: string): string[] {
@@ -41,5 +48,13 @@ export function searchTerms(text: string): string[] {
     ...words.filter((word) => !STOP_WORDS.has(word)).map(stemmer),
     ...pairs,
     ...counts.map((pair) => pair.join("-")),
+    ...lossesIn(plain),
   ];
+}
+
+/** "one-of-three" for "1 of 3 nodes" and for 三台挂了一台. Their single words would also find "two of three". */
+function lossesIn(plain: string): string[] {
+  const wordOf = (count: string) => NUMBERS[Number(count)] ?? count;
+  return LOSSES.flatMap((pattern) => [...plain.matchAll(pattern)])
+    .map(({ groups }) => `${wordOf(groups!["lost"]!)}-of-${wordOf(groups!["size"]!)}`);
 }

@@ -218,7 +218,7 @@ Deno.test("the question about odd sizes finds its answer first, whatever a membe
 });
 
 // The questions are reworded from their sources, and their answers are model-labelled. Tune on the first half only.
-for (const [half, answeredCountMin] of [["tuned", 29], ["untuned", 26]] as const) {
+for (const [half, answeredCountMin] of [["tuned", 31], ["untuned", 28]] as const) {
   Deno.test(`the first result answers most public questions: the ${half} half`, () => {
     const table = Deno.readTextFileSync(new URL("public_questions.tsv", import.meta.url));
     const rows = table.split("\n").map((line) => line.split("\t")).filter(([name]) => name === half);
@@ -230,3 +230,58 @@ for (const [half, answeredCountMin] of [["tuned", 29], ["untuned", 26]] as const
     assert.ok(answered.length >= answeredCountMin, `${answered.length} of ${rows.length}`);
   });
 }
+
+Deno.test("the best three results come first, whatever their kind, and the others follow by kind", () => {
+  const kinds = ["lesson", "essay", "lesson", "word", "essay", "lesson", "essay"];
+  const ranked = kinds.map((kind, rank) => ({ kind, id: `${rank + 1}`, title: "", also: "" }));
+  const stub = { entries: { en: [] }, search: () => ranked, flags: () => [] };
+
+  const results = resultsFor("xyzzy", { language: "en", entries: [], texts: stub });
+
+  assert.equal(results.map(({ id }) => id).join(" "), "1 2 3 6 4 5 7");
+});
+
+Deno.test("an action that is off gives its place to one that is possible", () => {
+  const entries = ["off", "on"].map((
+    id,
+  ) => ({ kind: "verb", id, title: `Zap ${id}`, also: "", isOff: id === "off" } as const));
+
+  assert.deepEqual(resultsFor("zap", { language: "en", entries, texts: null }).map(({ id }) => id), [
+    "on",
+    "off",
+  ]);
+});
+
+Deno.test("no result opens with a yes or no, which would seem to answer the question that was typed", () => {
+  const bareAnswer =
+    /^(?:(?:yes|no|you can(?:not)?)[,.:;]|not |it is if |only if |(?:不?(?:是|能|会|够|行|可以)|对|没有)[，。：])/i;
+
+  const notes = [...texts.entries.en, ...texts.entries.zh].map(({ note }) => note ?? "");
+
+  assert.deepEqual(notes.filter((note) => bareAnswer.test(note)), []);
+});
+
+Deno.test("questions about one member, and about members that cannot reach each other, find the sentence", () => {
+  const wanted = {
+    "单节点能选举成功吗": /elects itself/,
+    "can a single node elect itself": /elects itself/,
+    "why is a single node faster than a three node cluster": /One member is faster than three/,
+    "单机比集群写入快很多": /One member is faster than three/,
+    "五台机器 leader挂了不重新选举": /reach (every|each) other’s peer URL/,
+    "节点之间的端口需要互通吗": /reach (every|each) other’s peer URL/,
+  };
+
+  for (const [question, sentence] of Object.entries(wanted)) {
+    assert.match(
+      essayQuestions().en.find(({ id }) => `essay ${id}` === firstResult(question))?.text ?? "",
+      sentence,
+      question,
+    );
+  }
+});
+
+Deno.test("one of three and two of three are different questions", () => {
+  assert.equal(firstResult("三节点坏了一个 集群不可用"), "essay tolerance");
+  assert.equal(firstResult("三台挂一台还能用吗"), "essay tolerance");
+  assert.equal(firstResult("三个节点挂了两个怎么办"), "essay minority");
+});

@@ -112,7 +112,7 @@ export const LESSON_SOURCES: Readonly<Record<string, readonly Source[]>> = {
 /** By the section's anchor. */
 export const GUIDE_SOURCES: Readonly<Record<string, readonly Source[]>> = {
   "quorum": [thesis("3.6.1")],
-  "tolerance": [FAQ],
+  "tolerance": [FAQ, CLUSTERING],
   "two": [FAQ],
   "even": [FAQ],
   "nine": [FAQ],
