@@ -151,3 +151,52 @@ async function chooseFromMenu(page: Page, target: string, action: RegExp): Promi
   await page.locator(target).click();
   await page.getByRole("menuitem", { name: action }).first().click();
 }
+
+pageTest(
+  "a wait plays by itself, and the next action waits for its press",
+  "blank",
+  async ({ page, url }) => {
+    const lesson = lessonCalled("tolerance");
+    await page.goto(`${url}${lessonHash(lesson, "maintenance")}`);
+    await answer(page, lesson.steps.find(({ id }) => id === "maintenance")!);
+    await page.locator("[data-goal=crash]").click();
+
+    await page.getByText("No cluster has a leader.").waitFor();
+    await page.getByText(learnEn.playsByItself).waitFor();
+    await page.getByText("Only the cluster of five had enough votes left.").waitFor();
+
+    await page.waitForTimeout(20_000);
+    await expect(page.locator("[data-goal=write]")).toHaveCount(1);
+  },
+);
+
+pageTest("an election plays from the answer to its end without a press", "blank", async ({ page, url }) => {
+  const lesson = lessonCalled("election");
+  await page.goto(`${url}${lessonHash(lesson, "crash")}`);
+
+  await answer(page, lesson.steps[0]!);
+
+  for (const sentence of Object.values(lesson.steps[0]!.texts.en.meanwhile)) {
+    await page.locator(".story").getByText(sentence).waitFor();
+  }
+  await waitForPhase(page, "revealed");
+});
+
+pageTest(
+  "a wait stays for a reader who takes all controls, or starts over",
+  "blank",
+  async ({ page, url }) => {
+    await startStep(page, url, lessonCalled("election"), "crash");
+    await page.locator("[data-goal=crash]").click();
+    await page.getByText(learnEn.playsByItself).waitFor();
+    await page.locator("[data-act=reset]").click();
+    await page.waitForTimeout(20_000);
+    await page.locator("[data-goal=crash]").click();
+    await page.getByText(learnEn.playsByItself).waitFor();
+
+    await showAllControls(page);
+    await page.waitForTimeout(20_000);
+
+    await expect(page.locator("[data-goal=timeout]")).toHaveCount(1);
+  },
+);

@@ -54,6 +54,7 @@ const { step, goal, reachedCount, hasStrayed } = $derived(lessonSession.view);
         </p>
       {:else if step.goals.length > 1}<p class="muted text-sm">
           {text.progress(reachedCount + 1, step.goals.length)}
+          {#if lessonSession.playsByItself && !hasStrayed}· {text.playsByItself}{/if}
         </p>{/if}
       {#if hasStrayed && !lessonSession.playing && targetPage === null}<p class="muted text-sm">
           {text.undoes}

@@ -86,9 +86,7 @@ function submit(event?: SubmitEvent): void {
   isIncomplete = draft.length === 0 || !isValidAnswer(open, draft);
   if (isIncomplete) return;
   lessonSession.commit(open.id, draft);
-  // Clusters that stand side by side have no controls of their own.
-  const isByHand = page.settings.allControls && lesson.sizes.length === 0;
-  if (!isByHand) page.act(lessonSession.start());
+  if (!lessonSession.isByHand) page.act(lessonSession.start());
 }
 
 function goOn(): void {

@@ -15,6 +15,7 @@ export const learnEn = {
   title: "Watch a cluster, size it, then run a real one",
   lede: "In each lesson you predict what a cluster will do, or try to break it yourself.",
   progress: (done: number, all: number) => `${done} of ${all}`,
+  playsByItself: "plays by itself",
   kept: "Progress is saved in this browser. (Safari deletes saved data after a week without a visit.)",
   notKept: (why: string) => `Your progress cannot be saved: ${why}. Everything else works.`,
   saveFile: "Save to a file",

@@ -12,6 +12,7 @@ export const learnZh: LearnStrings = {
   title: "观察、规划、运行集群",
   lede: "每一课都请你先预测集群会怎么做，或者亲手把它弄坏。",
   progress: (done, all) => `${done} / ${all}`,
+  playsByItself: "即将自动播放",
   kept: "保存在这个浏览器里。Safari 会在一周未访问后清除它。",
   notKept: () => "浏览器不让保存进度（可能是隐私模式，或空间已满）。其余功能照常。",
   saveFile: "存成文件",

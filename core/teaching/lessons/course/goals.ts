@@ -40,6 +40,11 @@ export function pageToVisit({ commands: [command] }: Goal): "attach" | "setup" |
   return (["attach", "setup", "page"] as const).find((place) => place === command!.words[0]) ?? null;
 }
 
+/** The goal only lets time pass, so the reader has nothing to decide or to do. */
+export function onlyWaits({ commands }: Goal): boolean {
+  return commands[0]!.name === "run";
+}
+
 /** The command that does the same to a real cluster; null where there is no short one. */
 export function etcdCommandOf({ commands: [command] }: Goal): string | null {
   const [first = "", second = ""] = command!.words;
