@@ -3,7 +3,8 @@
 
 import { Failure, type Reason } from "../../base/reason.ts";
 import { MEMBER_COUNT_MAX } from "../identity.ts";
-import { type Described, describedBy } from "./phrasing/meaning.ts";
+import type { Described } from "./phrasing/groups.ts";
+import { describedBy } from "./phrasing/meaning.ts";
 import { quotable } from "./phrasing/words.ts";
 import {
   defaultRoundTripMs,

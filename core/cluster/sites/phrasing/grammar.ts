@@ -5,6 +5,7 @@
 //             | name [":"] members                 zone A: 2, 北京两台
 //             | members ["in" name]                3 nodes, 2 in DC1
 //             | each members | members each        每个机房一个节点, 2 per zone
+//             | name {"," name} "each" members     北京、上海各两台
 //   members   = amount ["," amount of learners]    2,1L
 //
 // counts.ts reads amounts and sites, and names.ts names. Fillers may stand between any of them.
@@ -50,11 +51,13 @@ export type Phrase = (Members | Sites) & { readonly separator: Word | null };
 export function phrasesIn(words: readonly Word[]): Phrase[] {
   const cursor = new Cursor(words);
   skipOpening(cursor);
-  const phrases: Phrase[] = [{ ...readPhrase(cursor), separator: null }];
-  for (skipFillers(cursor); cursor.peek() !== undefined; skipFillers(cursor)) {
-    const separator = readSeparator(cursor);
-    phrases.push({ ...readPhrase(cursor), separator });
-  }
+  const phrases: Phrase[] = [];
+  do {
+    const separator = phrases.length === 0 ? null : readSeparator(cursor);
+    const found = cursor.attempt(() => readMembersOfEachName(cursor)) ?? [readPhrase(cursor)];
+    phrases.push(...found.map((phrase) => ({ ...phrase, separator })));
+    skipFillers(cursor);
+  } while (cursor.peek() !== undefined);
   return phrases;
 }
 
@@ -82,6 +85,23 @@ function readSeparator(cursor: Cursor): Word | null {
   // ", and". A Chinese 和 after a comma rather begins a name.
   if (separator?.text === "," && is(cursor.peek(), "and") && !isChinese(cursor.peek()!)) cursor.at++;
   return separator;
+}
+
+/** A site for each name. With only one, as in 主备机房各两台, it is unclear where a name ends. */
+function readMembersOfEachName(cursor: Cursor): Members[] | null {
+  const names: SiteName[] = [];
+  do {
+    const isWord = is(cursor.peek(), "unknown", "site", "role", "city") && !cursor.finds(readSites);
+    const name = isWord ? readName(cursor, "after") : null;
+    if (name === null) return null;
+    // The 2 of 机房2 is a label, but that of 北京2 may be an amount.
+    if (is(name.words.at(-1), "count") && !is(name.words[0], "site")) return null;
+    names.push(name);
+  } while ((cursor.peek()?.text === "," || is(cursor.peek(), "and")) && readSeparator(cursor));
+  if (names.length < 2 || cursor.take("each") === null) return null;
+  cursor.takeAll("filler", "with");
+  const amounts = readMembers(cursor, "placed");
+  return amounts && names.map((name) => ({ amounts, site: { ...name, mark: null }, each: null }));
 }
 
 function readPhrase(cursor: Cursor): Members | Sites {
@@ -162,6 +182,7 @@ function readNamedMembers(cursor: Cursor): Members {
     const name = textOf([...site.words, cursor.peek()!]);
     throw new Failure(REASONS.siteNameInvalid(quotable(name), SITE_NAME_LENGTH_MAX));
   }
+  if (is(cursor.peek(), "each")) throw cursor.unexpected();
   const isName = mark !== null || looksLikeName(site);
   if (!isName) throw notUnderstood(site.words);
   if (is(cursor.peek(), "unknown", "noun")) throw cursor.unexpected();

@@ -38,17 +38,17 @@ function readLabel(cursor: Cursor, side: "before" | "after"): Word[] {
   return side === "after" || cursor.finds(readBoundAmount, 1) ? [cursor.take("count")!] : [];
 }
 
-/** The words up to a space, a punctuation mark or an amount, without the 有 of 北京有两台. */
+/** The words up to a space, a punctuation mark, 各 or an amount, without the 有 of 北京有两台. */
 function readJoined(cursor: Cursor, side: "before" | "after"): Word[] {
   const start = cursor.at;
   const first = cursor.peek();
   if (first === undefined || isPunctuation(first) || cursor.finds(readAmount)) return [];
   cursor.at++;
-  while (cursor.peek()?.isJoined && !beginsAmount(cursor, side)) cursor.at++;
+  while (cursor.peek()?.isJoined && !is(cursor.peek(), "each") && !beginsAmount(cursor, side)) cursor.at++;
   while (cursor.at > start + 1 && is(cursor.peek(-1), "filler")) cursor.at--;
   const words = cursor.since(start);
-  const each = words.find((word) => is(word, "each", "across"));
-  if (each !== undefined) throw notUnderstood([each]);
+  const plural = words.find((word) => is(word, "each", "across"));
+  if (plural !== undefined) throw notUnderstood([plural]);
   if (countsSites(words) || words.every((word) => is(word, "count"))) throw notUnderstood(words);
   return words;
 }
@@ -76,8 +76,8 @@ export function countsSites(words: readonly Word[]): boolean {
 /** Whether a word could hardly be anything but a name: "DC1", "zone A", A机房. */
 export function looksLikeName({ words }: SiteName): boolean {
   const label = textOf(words.filter((word) => !is(word, "site")));
-  const hasLetter = /^[a-z]$/i.test(label) && words.length > 1;
-  return hasLetter || /^(?:[a-z][a-z\d-]*)?\d[a-z]?$/i.test(label);
+  const isLabelled = /^[a-z\d]$/i.test(label) && words.length > 1;
+  return isLabelled || /^[a-z][a-z\d-]*\d[a-z]?$/i.test(label);
 }
 
 /**

@@ -8,6 +8,7 @@ import { quotable, textOf } from "./words.ts";
 
 /** These say that whatever they count is a member. */
 const MEMBER_THINGS = ["voter", "member", "etcd"];
+const MACHINE_THINGS = ["machine", "server", "host", "vm"];
 
 /**
  * @param areNamed each amount has a site of its own, so "2 servers" and "1 voter" are not the same members.
@@ -33,7 +34,7 @@ function isOtherThing(one: Amount, other: Amount): boolean {
   if (other.nouns.length === 0) return false;
   if (one.nouns.length > 0) return !one.nouns.every(({ thing }) => counts(other, thing));
   // By itself, 台 counts machines.
-  const isMachine = isMachineMeasure(other.measure) || counts(other, "machine") || counts(other, "server");
+  const isMachine = isMachineMeasure(other.measure) || MACHINE_THINGS.some((thing) => counts(other, thing));
   return isMachineMeasure(one.measure) && !isMachine;
 }
 

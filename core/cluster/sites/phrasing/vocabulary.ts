@@ -57,7 +57,9 @@ const NOUNS = {
   replica: "replicas?|副本",
   instance: "instances?|实例",
   server: "servers?|服务器|伺服器",
-  machine: "machines?|hosts?|vms?|机器|機器|虚拟机|虚机|物理机|主机(?![房架柜])|(?<=[单双])机(?![房架柜])",
+  machine: "machines?|机器|機器|(?<=[单双])机(?![房架柜])",
+  host: "hosts?|物理机|主机(?![房架柜])",
+  vm: "vms?|虚拟机|虚机",
   etcd: "etcds?|raft",
   consul: "consul",
   kubernetes: "kubernetes|k[38]s",
@@ -75,9 +77,12 @@ const SITES: readonly (readonly [thing: string, pattern: string, distance: Dista
 const PLAIN: readonly (readonly [PlainKind, string])[] = [
   // The articles in "a 3-node cluster" and 一个三节点集群. Elsewhere, "a" is a site's name and 一个 a count.
   ["filler", "an?(?= (?:[^ ,+]+ ){0,3}cluster)|一个(?= ?[\\d一单两双三四五六七八九][^,+]{1,12}集群)"],
-  ["filler", "(?:in )?total|only|the|of|has|have|runs?|spread|split|distributed|deployed|evenly"],
+  [
+    "filler",
+    "(?:in )?total|only|the|of|has|(?:i |we )?(?:have|runs?)|spread|split|distributed|deployed|evenly",
+  ],
   ["filler", "different|separate|\\((?:primary|secondary|main|backup|standby|dr|主|备)\\)"],
-  ["filler", "总共|一共|总计|共计|合计|共有|只有|部署|分布|分散|平均|放置|不同|的"],
+  ["filler", "我们?有|总共|一共|总计|共计|合计|共有|只有|部署|分布|分散|平均|放置|不同|的"],
   // Not in a name such as 共享云.
   ["filler", "[共有放](?= ?[\\d:在一单两二双三四五六七八九十])"],
   ["cluster", "cluster|集群"],
@@ -87,7 +92,7 @@ const PLAIN: readonly (readonly [PlainKind, string])[] = [
   ["across", "across|over|between|among|跨"],
   ["each", "each|every|per|每|各"],
   ["with", "with"],
-  ["and", "and|&|以及|和|与|及"],
+  ["and", "and|plus|&|以及|和|与|及|加(?= ?[\\d一两二三])"],
   ["role", "[主从备]"],
 ];
 
