@@ -1,12 +1,13 @@
 // The client port serves gRPC (HTTP/2) and plain HTTP/1.1, as etcd's clients expect. The first bytes of a
 // connection show which: HTTP/2 always begins with the same preface, and no HTTP/1 method begins like it.
 
-import { Buffer } from "node:buffer";
+import type { Buffer } from "node:buffer";
 import type http from "node:http";
 import net from "node:net";
 import { PREFACE } from "../http2/frames.ts";
 import { limitConnections } from "../net/descriptors.ts";
 import { closeServer, type ListenAddress, listenOn } from "../net/listen.ts";
+import { peek } from "../net/peek.ts";
 import type { Refusal } from "#core/base/refusal.ts";
 import { rejectionLog, TLS_HANDSHAKE, type WarnOfTls } from "../credentials/rejections.ts";
 import type { TlsSides } from "../credentials/tls_files.ts";
@@ -16,8 +17,10 @@ import { withEscapedUrl } from "../net/http_listener.ts";
 
 /** "PRI * HTTP/2.0\r\n…": three bytes are enough. */
 const HTTP2_START = PREFACE.subarray(0, 3);
-/** Connections that send nothing for this long are closed. */
-const SILENCE_MS_MAX = 30_000;
+/** An HTTP/1 request line whose end has not arrived, such as "GET /v2/ke". HTTP/2's preface begins like one. */
+const PARTIAL_LINE = /^[A-Z]+(?: [^\n]*)?$/;
+/** A longer line is passed on as it is. */
+const LINE_BYTES_MAX = 8 * 1024;
 
 export interface ClientHandlers {
   /** Takes an HTTP/2 connection. No bytes have been read from it. */
@@ -77,7 +80,7 @@ export class ClientPort {
       return net.createServer({ noDelay: true }, onConnection);
     }
     const secure = tlsServer(this.#tls, onConnection, this.#warn);
-    return schemes.includes(false) ? sharedServer(secure, onConnection, SILENCE_MS_MAX) : secure;
+    return schemes.includes(false) ? sharedServer(secure, onConnection) : secure;
   }
 
   #accept(socket: net.Socket): void {
@@ -89,28 +92,20 @@ export class ClientPort {
 
   #peek(socket: net.Socket): void {
     const handlers = this.#handlers!;
-    const giveUp = () => socket.destroy();
-    socket.setTimeout(SILENCE_MS_MAX, giveUp);
-    let start = Buffer.alloc(0);
-    const onReadable = () => {
-      const more: Buffer | null = socket.read();
-      if (more === null) return;
-      start = Buffer.concat([start, more]);
+    peek(socket, hasFirstLine, (start) => {
       if (start[0] === TLS_HANDSHAKE) this.#logRejection(socket, { kind: "notPlain" });
-      const decisive = Math.min(start.length, HTTP2_START.length);
-      const isHttp2 = start.subarray(0, decisive).equals(HTTP2_START.subarray(0, decisive));
-      if (isHttp2 && decisive < HTTP2_START.length) return;
-      socket.off("readable", onReadable);
-      // After adding the listener, because the bytes can be read again at once.
+      const isHttp2 = start.subarray(0, HTTP2_START.length).equals(HTTP2_START);
       socket.unshift(isHttp2 ? start : withEscapedUrl(start));
-      socket.off("timeout", giveUp);
-      socket.setTimeout(0);
       if (isHttp2) handlers.http2(socket);
       else if (handlers.http === null) socket.destroy();
       else handlers.http.emit("connection", socket);
-    };
-    socket.on("readable", onReadable);
+    });
   }
+}
+
+/** Also true if the bytes begin no such line. */
+function hasFirstLine(start: Buffer): boolean {
+  return start.length > LINE_BYTES_MAX || !PARTIAL_LINE.test(start.toString("latin1"));
 }
 
 /** URLs with the same key share a server. Port 0 means any free port, so such URLs never share one. */
