@@ -210,3 +210,33 @@ etcdctlTest(
 function refusal(message: string, code: number): string {
   return JSON.stringify({ error: message, message, code });
 }
+
+Deno.test("a request ends when its Grpc-Timeout has passed, and not before", async () => {
+  await withCluster(freePorts(1), {}, async ({ endpoints: [endpoint] }) => {
+    const within = (timeout: string, path: string, body: string) =>
+      curl(`http://${endpoint}/v3/${path}`, "-H", `Grpc-Timeout: ${timeout}`, "-d", body);
+    const error = (status: number, message: string, code: number) => ({
+      status,
+      body: JSON.stringify({ error: message, message, code }),
+    });
+    const timedOut = error(504, "context deadline exceeded", 4),
+      key = '{"key":"YQ=="}',
+      lock = '{"name":"bA=="}';
+
+    assert.deepEqual(await within("1n", "kv/put", key), timedOut);
+    assert.deepEqual(await within("5", "kv/put", key), error(400, "invalid grpc-timeout: 5", 3));
+    assert.doesNotMatch((await within("1M", "kv/range", key)).body, /kvs/);
+    for (const timeout of ["1M", "0S", "123456789S"]) {
+      assert.equal((await within(timeout, "kv/put", key)).status, 200);
+    }
+    assert.equal((await within("1M", "lock/lock", lock)).status, 200);
+    assert.deepEqual(await within("100m", "lock/lock", lock), timedOut);
+    assert.match(
+      (await within("100m", "watch", `{"create_request":${key}}`)).body,
+      /context deadline exceeded/,
+    );
+    // A second voter that never starts takes the quorum away.
+    await post(endpoint, "/v3/cluster/member/add", '{"peerURLs":["http://127.0.0.1:1"]}');
+    for (const path of ["kv/put", "kv/range"]) assert.deepEqual(await within("100m", path, key), timedOut);
+  });
+});

@@ -401,6 +401,20 @@ toolTest(["etcdctl", "curl", "openssl"], "one port serves clients with and witho
       }).output();
       assert.equal(new TextDecoder().decode(stdout), '{"health":"true"}', url);
     }
+    // The response is ready before the body has arrived.
+    Deno.writeTextFileSync(`${bench.root}/body`, "x".repeat(1e6));
+    for (let attempt = 0; attempt < 10; attempt++) {
+      const args = [
+        "-sm60",
+        "--cacert",
+        authority.file,
+        "-d",
+        `@${bench.root}/body`,
+        `${urls[1]}/v3/kv/putt`,
+      ];
+      const { code, stdout } = await new Deno.Command("curl", { args }).output();
+      assert.deepEqual([code, new TextDecoder().decode(stdout)], [0, "Not Found\n"]);
+    }
     // This client does not know the authority.
     await new Deno.Command("curl", { args: ["-s", urls[1]!] }).output();
     await member.printed(/"msg":"rejected connection on client endpoint",.*"error":"./);

@@ -3,36 +3,42 @@
 import assert from "node:assert/strict";
 import { EventEmitter, once } from "node:events";
 import { setImmediate } from "node:timers/promises";
-import { FLAG, frame, PREFACE, settingsFrame, TYPE } from "#workers/deno/http2/frames.ts";
+import { FLAG, frame, PAYLOAD_BYTES_MAX, PREFACE, settingsFrame, TYPE } from "#workers/deno/http2/frames.ts";
 import { hpackEncode } from "#workers/deno/http2/hpack.ts";
 import { withPages } from "#workers/deno/http2/pages.ts";
 import { ServerConnection } from "#workers/deno/http2/server_connection.ts";
 
-/** The last frame of a stream whose body arrives only after the response. */
-async function lastFrameFor(bodyBytes: number) {
+const WINDOW_BYTES = 1024 * 1024;
+
+/** The frames of a stream whose body arrives only after the response; null stands for one that never ends. */
+async function framesFor(bodyBytes: number | null, headers: [string, string][]) {
   const sent: number[] = [];
   const socket = Object.assign(new EventEmitter(), {
     writableLength: 0,
-    write: (bytes) => sent.push(...bytes),
+    write: (bytes) => socket.emit("written", sent.push(...bytes)),
     pause() {},
     resume() {},
   });
   const server = new EventEmitter(), requested = once(server, "request");
   const connection = new ServerConnection(socket, withPages(assert.fail, server, socket));
-  const head = hpackEncode([[":method", "PUT"], [":path", "/"], ["content-length", `${bodyBytes}`]]);
+  const head = hpackEncode([[":method", "PUT"], [":path", "/"], ...headers]);
   for (const bytes of [PREFACE, settingsFrame([]), frame(TYPE.headers, FLAG.endHeaders, 1, head)]) {
     socket.emit("data", bytes);
   }
 
   const [, response] = await requested;
   await once(response.writeHead(401).end("no"), "finish");
+  for (let leftBytes = bodyBytes ?? 0; leftBytes > 0; leftBytes -= PAYLOAD_BYTES_MAX) {
+    socket.emit("data", frame(TYPE.data, 0, 1, new Uint8Array(Math.min(leftBytes, PAYLOAD_BYTES_MAX))));
+  }
+  if (bodyBytes !== null) socket.emit("data", frame(TYPE.data, FLAG.endStream, 1, new Uint8Array(0)));
+  else while (connection.streams.size > 0) await once(socket, "written");
   // A PING's answer shows that the body before it has been read.
-  socket.emit("data", frame(TYPE.data, FLAG.endStream, 1, new Uint8Array(7)));
   socket.emit("data", frame(TYPE.ping, 0, 0, new Uint8Array(8)));
   while (!framesOf(sent).some(({ type }) => type === TYPE.ping)) await setImmediate();
 
   assert.equal(connection.streams.size, 0);
-  return framesOf(sent).findLast(({ streamId }) => streamId === 1);
+  return framesOf(sent).filter(({ streamId, type }) => streamId === 1 && type !== TYPE.windowUpdate);
 }
 
 function framesOf(bytes: readonly number[]) {
@@ -43,7 +49,27 @@ function framesOf(bytes: readonly number[]) {
   return frames;
 }
 
-Deno.test("an early response waits for a small body, and tells the sender of a large one to stop", async () => {
-  assert.deepEqual(await lastFrameFor(7), { type: TYPE.data, flags: FLAG.endStream, streamId: 1 });
-  assert.equal((await lastFrameFor(1e6)).type, TYPE.resetStream);
+Deno.test("an early response is not followed by a reset if the body fits into the window", async () => {
+  for (const bodyBytes of [7, 200_000, WINDOW_BYTES]) {
+    for (const headers of [[], [["content-length", `${bodyBytes}`]]]) {
+      const frames = await framesFor(bodyBytes, headers);
+
+      assert.deepEqual(frames.at(-1), { type: TYPE.data, flags: FLAG.endStream, streamId: 1 });
+    }
+  }
+});
+
+Deno.test("after an early response, the sender of a larger body is told to stop", async () => {
+  const frames = await framesFor(0, [["content-length", `${WINDOW_BYTES + 1}`]]);
+
+  assert.deepEqual(frames.slice(-2).map(({ type, flags }) => [type, flags]), [
+    [TYPE.data, FLAG.endStream],
+    [TYPE.resetStream, 0],
+  ]);
+});
+
+Deno.test("the response to a request that never ends is ended all the same", async () => {
+  const frames = await framesFor(null, []);
+
+  assert.deepEqual(frames.at(-2), { type: TYPE.data, flags: FLAG.endStream, streamId: 1 });
 });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { EventEmitter } from "node:events";
 import { create, toBinary } from "@bufbuild/protobuf";
-import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
+import { ETCD_ERRORS, otherError } from "#core/base/etcd_error.ts";
 import { RangeRequestSchema, TxnRequestSchema } from "#core/member/wire/gen/rpc_pb.ts";
 import { grpcHandler } from "#workers/deno/grpc/grpc_server.ts";
 import { frameOf } from "#workers/deno/grpc/grpc_wire.ts";
@@ -61,15 +61,20 @@ class Connection {
     },
     pause: () => this.#isPaused = true,
     resume: () => this.#isPaused = false,
+    end: () => this.isDestroyed = true,
     destroy: () => this.isDestroyed = true,
   });
 
-  constructor() {
+  constructor({ isProxy = false } = {}) {
     const method = (_request, reply) => (this.begun.push(reply), null);
     const methods = new Map(["Range", "Txn", "Put"].map((name) => [`/etcdserverpb.KV/${name}`, method]));
     new ServerConnection(
       this.#socket,
-      grpcHandler({ methods, messageBytesMax: 1_000, isLeaderless: () => this.isLeaderless }),
+      grpcHandler({
+        methods,
+        messageBytesMax: 1_000,
+        ...(!isProxy && { isLeaderless: () => this.isLeaderless }),
+      }),
     );
     // Only the connection's window is small.
     this.#socket.emit(
@@ -79,9 +84,14 @@ class Connection {
   }
 
   /** @returns the last stream. */
-  async send([name, message], count = 1): Promise<number> {
+  async send([name, message], count = 1, headers = []): Promise<number> {
     const path = `/etcdserverpb.KV/${name}`;
-    const block = hpackEncode([[":method", "POST"], [":path", path], ["content-type", "application/grpc"]]);
+    const block = hpackEncode([
+      [":method", "POST"],
+      [":path", path],
+      ["content-type", "application/grpc"],
+      ...headers,
+    ]);
     for (let left = count; left > 0; left--) {
       const id = this.#lastStreamId += 2;
       const body = frame(TYPE.data, FLAG.endStream, id, frameOf(message));
@@ -179,3 +189,73 @@ for (
     assert.equal(connection.ended.size, endedCount);
   });
 }
+
+const OWN_DEADLINE = otherError("context deadline exceeded", "deadlineExceeded");
+
+for (
+  const [name, error, host, endedCount] of [
+    [
+      "without a leader, waiting transactions fail with one that was never proposed",
+      ETCD_ERRORS.neverProposed,
+      { isLeaderless: true },
+      289,
+    ],
+    ["they do so in a proxy too", ETCD_ERRORS.neverProposed, { isProxy: true }, 289],
+    [
+      "once there is a leader, a transaction that was never proposed fails alone",
+      ETCD_ERRORS.neverProposed,
+      {},
+      1,
+    ],
+    ["a client's own deadline fails no other request, even without a leader", OWN_DEADLINE, {
+      isLeaderless: true,
+    }, 1],
+  ] as const
+) {
+  Deno.test(name, async () => {
+    const connection = Object.assign(new Connection(host), host);
+    await connection.send(WRITING_TXN, 800);
+    await connection.send(range(true), 200);
+
+    connection.begun[0](error);
+    await connection.settle();
+
+    assert.equal(connection.ended.size, endedCount);
+  });
+}
+
+Deno.test("512 reads of a connection begin at once, and 128 more if they are serializable", async () => {
+  const connection = new Connection(), begunCounts = [];
+
+  for (
+    const [request, count] of [[range(false), 512], [range(false), 1], [range(true), 128], [range(true), 1]]
+  ) {
+    await connection.send(request, count);
+    begunCounts.push(connection.begun.length);
+  }
+
+  assert.deepEqual(begunCounts, [512, 512, 640, 640]);
+});
+
+Deno.test("headers of 64 KiB are served, and one more byte ends the connection", async () => {
+  const fields = [
+    ":method",
+    "POST",
+    ":path",
+    "/etcdserverpb.KV/Put",
+    "content-type",
+    "application/grpc",
+    "token",
+  ];
+  // HTTP/2 counts 32 bytes for each header.
+  const roomBytes = 64 * 1024 - fields.join("").length - 4 * 32;
+
+  const outcomes = [];
+  for (const length of [roomBytes, roomBytes + 1]) {
+    const connection = new Connection();
+    await connection.send(PUT, 1, [["token", "x".repeat(length)]]);
+    outcomes.push([connection.begun.length, connection.isDestroyed]);
+  }
+
+  assert.deepEqual(outcomes, [[1, false], [0, true]]);
+});

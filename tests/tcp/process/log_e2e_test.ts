@@ -73,3 +73,14 @@ newerEtcdTest("JSON log lines have the messages and fields of etcd 3.5", async (
     }
   });
 });
+
+Deno.test("the text log has the local time, as etcd 3.4's does", () =>
+  withBench(async (bench) => {
+    const [ports] = freePorts(1) as [[number, number]], beforeMs = Date.now();
+
+    const member = await bench.member(singleMemberFlags(bench, "m", ports), { TZ: "Asia/Shanghai" }).ready();
+
+    const [, day, time] = /^(\S+) (\S+)\d{3} I \| etcdserver: published/m.exec(member.output)!;
+    const loggedMs = Date.parse(`${day}T${time}+08:00`);
+    assert(beforeMs <= loggedMs && loggedMs <= Date.now(), `${day} ${time}`);
+  }));

@@ -17,7 +17,7 @@ const HTTP_STATUS: Readonly<Record<GrpcCode, number>> = {
   cancelled: 408,
   unknown: 500,
   invalidArgument: 400,
-  deadlineExceeded: 408,
+  deadlineExceeded: 504,
   notFound: 404,
   alreadyExists: 409,
   permissionDenied: 403,

@@ -11,6 +11,8 @@ import { runToEnd, type Steps } from "#core/base/steps.ts";
 import type { EtcdCall } from "#core/etcd/api/stream_services.ts";
 import { ETCD_METHODS } from "#core/etcd/api/services.ts";
 import type { EtcdMethod } from "#core/etcd/api/unary_method.ts";
+import { startDeadline } from "../grpc/deadline.ts";
+import { gatewayTimeoutMs } from "../grpc/grpc_wire.ts";
 import type { EndCall } from "../grpc/grpc_call_counts.ts";
 import { parseJsonExactly } from "#core/member/wire/json_numbers.ts";
 import { parseJsonInSteps } from "#core/member/wire/json_parts.ts";
@@ -46,6 +48,11 @@ type JsonRead =
  */
 type EndStream = (error: EtcdError) => Promise<void>;
 
+/** Cancels a call that has begun, and answers it with this error. */
+type AbortCall = (error: EtcdError) => void;
+
+const DEADLINE_EXCEEDED = otherError("context deadline exceeded", "deadlineExceeded");
+
 /** Limits how long a stalled client can delay shutdown. */
 const LAST_LINE_MS_MAX = 500;
 
@@ -75,11 +82,26 @@ export class JsonGateway {
       return void response.writeHead(404, { "Content-Type": "text/plain; charset=utf-8" }).end("Not Found\n");
     }
     const path = rpcPathOf(pathname)!;
+    const { host, bodyBytesMax } = this.#options;
+    let abort: AbortCall = (error) => {
+      request.resume();
+      sendError(host, response, error);
+    };
+    const timeout = request.headers["grpc-timeout"]?.toString();
+    const timeoutMs = gatewayTimeoutMs(timeout);
+    if (timeoutMs !== null) {
+      if (Number.isNaN(timeoutMs)) return abort(malformed(`invalid grpc-timeout: ${timeout}`));
+      // No timer is that short.
+      if (timeoutMs < 1) return abort(DEADLINE_EXCEEDED);
+      response.once("close", startDeadline(timeoutMs, guarded<void>(() => abort(DEADLINE_EXCEEDED), fail)));
+    }
     const start = () => {
-      const exchange = { host: this.#options.host, path, request, response, fail };
-      const call = this.#options.host.calls.get(path);
-      if (call) answerCall(exchange, call, this.#options.bodyBytesMax, this.#open);
-      else answerOnce(exchange, ETCD_METHODS.get(path)!, this.#options.bodyBytesMax);
+      if (response.writableEnded) return;
+      const exchange = { host, path, request, response, fail };
+      const call = host.calls.get(path);
+      abort = call
+        ? answerCall(exchange, call, bodyBytesMax, this.#open)
+        : answerOnce(exchange, ETCD_METHODS.get(path)!, bodyBytesMax);
     };
     this.#queue(response, guarded<void>(start, fail));
   }
@@ -119,7 +141,7 @@ interface Exchange extends Pick<HttpExchange, "path" | "request" | "response" | 
 }
 
 /** A unary call: one value in, one value out. */
-function answerOnce(exchange: Exchange, method: EtcdMethod, bodyBytesMax: number): void {
+function answerOnce(exchange: Exchange, method: EtcdMethod, bodyBytesMax: number): AbortCall {
   const { host, path, request, response } = exchange;
   let cancel: (() => void) | null = null;
   let endCall: EndCall;
@@ -127,12 +149,14 @@ function answerOnce(exchange: Exchange, method: EtcdMethod, bodyBytesMax: number
     cancel = null;
     endCall(code);
   };
-  response.on("close", () => {
+  const giveUpWith = (code: GrpcCode) => {
     if (cancel === null) return;
     cancel();
-    done("cancelled");
-  });
+    done(code);
+  };
+  response.on("close", () => giveUpWith("cancelled"));
   readFirstValue(exchange, bodyBytesMax, (read) => {
+    if (response.writableEnded) return;
     if (isEtcdError(read)) return sendError(host, response, read);
     const context = { unixSeconds: Math.floor(Date.now() / 1000) };
     const decoded = read.isLong && method.readJsonInSteps !== undefined
@@ -153,6 +177,10 @@ function answerOnce(exchange: Exchange, method: EtcdMethod, bodyBytesMax: number
     const giveUp = host.answer(method, decoded, clientHeadersOf(request), guarded(onAnswer, exchange.fail));
     if (!isAnswered) cancel = giveUp;
   });
+  return (error) => {
+    giveUpWith(error.code);
+    sendError(host, response, error);
+  };
 }
 
 /**
@@ -163,7 +191,7 @@ function answerCall(
   call: EtcdCall,
   bodyBytesMax: number,
   openStreams: Set<EndStream>,
-): void {
+): AbortCall {
   const { host, path, request, response } = exchange;
   let open: OpenCall | null = null;
   const endCall = host.callCounts.begin(path);
@@ -184,9 +212,15 @@ function answerCall(
   const opened = host.open(call, sink, clientHeadersOf(request));
   if ("kind" in opened) {
     endCall(opened.code);
-    return end(opened);
+    end(opened);
+    return () => {};
   }
   open = opened;
+  const abort: AbortCall = (error) => {
+    if (open === null) return;
+    opened.cancel();
+    end(error);
+  };
   const endByMember: EndStream = (error) => {
     const written = new Promise<void>((resolve) => response.once("finish", resolve).once("close", resolve));
     opened.cancel();
@@ -201,25 +235,38 @@ function answerCall(
     opened.cancel();
     endCall("cancelled");
   });
+  readRequests(exchange, { call, opened, bodyBytesMax, isOpen: () => open !== null, abort });
+  return abort;
+}
+
+/** Passes the values of the body to an open call. */
+function readRequests(
+  exchange: Exchange,
+  { call, opened, bodyBytesMax, isOpen, abort }: {
+    readonly call: EtcdCall;
+    readonly opened: OpenCall;
+    readonly bodyBytesMax: number;
+    readonly isOpen: () => boolean;
+    readonly abort: AbortCall;
+  },
+): void {
   if (call.kind !== "bidi_streaming") {
     return readFirstValue(exchange, bodyBytesMax, (read) => {
-      if (open === null) return;
+      if (!isOpen()) return;
       const error = isEtcdError(read) ? read : take(opened, read.json);
-      if (error === null) return opened.halfClose();
-      opened.cancel();
-      end(error);
+      if (error === null) opened.halfClose();
+      else abort(error);
     });
   }
   readValues(exchange, bodyBytesMax, {
     onValue: (read, isFirst) => {
-      if (open === null) return;
+      if (!isOpen()) return;
       const error = isEtcdError(read) ? read : take(opened, read.json);
       if (error === null) return;
       // etcd's gateway reports an error in the first message. A later one ends the client's side of the
       // stream.
-      if (!isFirst) return opened.halfClose();
-      opened.cancel();
-      end(otherError(error.message));
+      if (isFirst) abort(otherError(error.message));
+      else opened.halfClose();
     },
     onEnd: () => opened.halfClose(),
   });

@@ -46,7 +46,7 @@ export interface GrpcServerOptions {
 export function grpcHandler(options: GrpcServerOptions): StreamHandler {
   const { streams = new Map<string, StreamMethod>(), messageBytesMax, counts = new GrpcCallCounts() } =
     options;
-  const { isLeaderless = () => false } = options;
+  const { isLeaderless } = options;
   const unary = [...options.methods].map(([path, method]) => [path, asStream(method)] as const);
   const methods: ReadonlyMap<string, StreamMethod> = new Map([...unary, ...streams]);
   const services = new Set([...methods.keys()].map((path) => path.split("/")[1]!));

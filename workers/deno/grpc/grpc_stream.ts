@@ -185,20 +185,24 @@ export class GrpcStream implements StreamListener {
     if (this.#isOver) return;
     this.#finish(error === null ? "ok" : error.code);
     const { stream } = this.#parts;
-    if (error?.message === ETCD_ERRORS.timeout.message && this.#lacksQuorum()) stream.timeOutWaitingReads();
+    if (error !== null && this.#showsLostQuorum(error)) stream.timeOutWaitingReads();
     if (error !== null && !this.#answering) return refuse(stream, error.code, error.message);
     this.#beginAnswer();
     this.#queue.add(() => stream.sendTrailers(error === null ? ANSWER_TRAILERS : errorTrailers(error)));
   }
 
   /**
-   * For a request that has timed out. A read is retried at each new leader, so it has found no quorum. A write may
-   * have been lost with a leader that has long been replaced.
+   * A read is retried at each new leader, so one that times out has found no quorum. A write may have been lost with
+   * a leader that has long been replaced, unless it was never proposed.
    */
-  #lacksQuorum(): boolean {
-    const path = this.#parts.headers.get(":path")!;
+  #showsLostQuorum({ code, message }: EtcdError): boolean {
+    const { headers, isLeaderless } = this.#parts;
+    const path = headers.get(":path")!;
     if (!isRead(path) || this.#request === null) return false;
-    return this.#parts.isLeaderless() || isReadOnly(path, this.#request);
+    const { neverProposed, timeout } = ETCD_ERRORS;
+    // A client's own deadline has the same text, with another code.
+    if (code === neverProposed.code && message === neverProposed.message) return isLeaderless?.() ?? true;
+    return message === timeout.message && (isLeaderless?.() || isReadOnly(path, this.#request));
   }
 
   #finish(code: GrpcCode): void {

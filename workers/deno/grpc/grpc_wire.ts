@@ -13,7 +13,8 @@ export interface CallParts {
   readonly headers: ReadonlyMap<string, string>;
   readonly messageBytesMax: number;
   readonly takesGzip: boolean;
-  readonly isLeaderless: () => boolean;
+  /** Undefined in a proxy, which cannot tell. */
+  readonly isLeaderless: (() => boolean) | undefined;
   readonly traffic: { receivedBytes: number; sentBytes: number };
   readonly onDone: (code: GrpcCode) => void;
 }
@@ -127,6 +128,17 @@ export function timeoutMs(header: string | undefined): number | null {
   const [, digits, unit] = /^(\d{1,8})([HMSmun])$/.exec(header) ?? [];
   if (digits === undefined || unit === undefined) return null;
   return Math.min(TIMEOUT_MS_MAX, Number(digits) * UNIT_MS[unit]!);
+}
+
+/**
+ * The JSON gateway's header Grpc-Timeout takes any integer, and 0 sets no limit. NaN when it is invalid.
+ * (grpc-gateway: timeoutDecode)
+ */
+export function gatewayTimeoutMs(header = ""): number | null {
+  if (header === "") return null;
+  const { count, unit = "" } = /^(?<count>[+-]?\d{1,19})(?<unit>[HMSmun])$/.exec(header)?.groups ?? {};
+  const ms = Number(count) * UNIT_MS[unit]!;
+  return ms === 0 ? null : Math.min(TIMEOUT_MS_MAX, ms);
 }
 
 /** grpc-message: printable ASCII is unchanged. Everything else, and "%", is percent-encoded UTF-8. */

@@ -5,13 +5,13 @@ import type http from "node:http";
 import type net from "node:net";
 import { type HttpExchange, httpExchange } from "../net/http_exchange.ts";
 import { type Header, hpackEncode } from "./hpack.ts";
-import type { ServerStream, StreamHandler, StreamListener } from "./server_connection.ts";
+import { type ServerStream, type StreamHandler, type StreamListener, WINDOWS } from "./server_connection.ts";
 
 /** Headers of an HTTP/1.1 connection, which HTTP/2 forbids. (RFC 9113 §8.2.2) */
 const CONNECTION_HEADERS = new Set(["connection", "keep-alive", "transfer-encoding", "upgrade"]);
 
-/** HTTP/2's first window: a client sends this much without waiting for the server. */
-const SMALL_BODY_BYTES_MAX = 65_535;
+/** A request without a length may be a stream that never ends, such as a watch. */
+const UNSIZED_WAIT_MS_MAX = 1_000;
 
 /** Passes gRPC calls to `grpc`, and all other requests to the handlers of `server`. */
 export function withPages(
@@ -33,8 +33,6 @@ function exchangeOn(
   socket: net.Socket,
 ): HttpExchange {
   const fields = [...headers].filter(([name]) => !name.startsWith(":"));
-  // An earlier end would reset the stream, and curl 7.88 then drops the response.
-  const awaitsBody = Number(headers.get("content-length")) <= SMALL_BODY_BYTES_MAX && !headers.has("expect");
   return httpExchange({
     method: headers.get(":method") ?? "GET",
     url: headers.get(":path") ?? "/",
@@ -46,9 +44,17 @@ function exchangeOn(
       stream.sendHeaders(hpackEncode([[":status", String(status)], ...list] as Header[]), false);
     },
     send: (bytes, onSent) => stream.sendData(bytes, onSent),
-    end: () => awaitsBody ? stream.endAfterRequest() : stream.end(),
+    end: () => endResponse(stream, headers),
     abort: () => stream.reset(),
   });
+}
+
+/** An end before the request's would reset the stream, and curl 7.88 then drops the response. */
+function endResponse(stream: ServerStream, headers: ReadonlyMap<string, string>): void {
+  const length = headers.get("content-length");
+  const mayArrive = !headers.has("expect") && Number(length ?? 0) <= WINDOWS.streamBytes;
+  if (mayArrive) stream.endAfterRequest(length === undefined ? UNSIZED_WAIT_MS_MAX : null);
+  else stream.end();
 }
 
 function listenerOf(exchange: HttpExchange): StreamListener {

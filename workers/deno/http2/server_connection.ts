@@ -25,7 +25,7 @@ export interface StreamListener {
 
 export type StreamHandler = (stream: ServerStream, headers: ReadonlyMap<string, string>) => StreamListener;
 
-const WINDOWS = {
+export const WINDOWS = {
   /** A whole request in most cases. */
   streamBytes: 1024 * 1024,
   connectionBytes: 16 * 1024 * 1024,
@@ -197,6 +197,7 @@ export class ServerStream extends Http2Stream {
   #listener: StreamListener | null = null;
   #requestEnded = false;
   #endsWithRequest = false;
+  #endTimer: ReturnType<typeof setTimeout> | undefined;
   #isRead = false;
 
   constructor(connection: ServerConnection, id: number, sendWindow: number) {
@@ -244,11 +245,12 @@ export class ServerStream extends Http2Stream {
     this.endWith(null);
   }
 
-  /** Like `end`, but not before the request has ended. The rest of the request is discarded. */
-  endAfterRequest(): void {
+  /** Like `end`, but not before the request has ended or `waitMsMax` have passed. Its rest is discarded. */
+  endAfterRequest(waitMsMax: number | null): void {
     if (this.#requestEnded) return this.end();
     this.#endsWithRequest = true;
     this.#listener = null;
+    if (waitMsMax !== null && !this.over) this.#endTimer = setTimeout(() => this.end(), waitMsMax);
   }
 
   /** Aborts the response. */
@@ -309,6 +311,7 @@ export class ServerStream extends Http2Stream {
   }
 
   protected override leave(): void {
+    clearTimeout(this.#endTimer);
     if (this.#isRead && !this.over) this.#connection.reads.leave(this.id);
     super.leave();
   }

@@ -1,4 +1,4 @@
-// The member's log. --logger=capnslog writes text in the format of etcd 3.4 (time, a letter for the level,
+// The member's log. --logger=capnslog writes text in the format of etcd 3.4 (local time, a letter for the level,
 // the package, the message). --logger=zap writes one JSON object for each line. --log-outputs sets the
 // outputs.
 
@@ -60,10 +60,10 @@ export class Log {
    */
   write(level: LogLevel, part: string, line: string, structured?: StructuredLine): void {
     if (!this.isOn(level)) return;
-    const at = new Date().toISOString();
+    const at = new Date();
     const text = this.#format === "json"
-      ? JSON.stringify({ level, ts: at, caller: part, msg: line, ...structured })
-      : `${at.replace("T", " ").replace("Z", "000")} ${LETTERS[level]} | ${part}: ${line}`;
+      ? JSON.stringify({ level, ts: at.toISOString(), caller: part, msg: line, ...structured })
+      : `${localTimeText(at)} ${LETTERS[level]} | ${part}: ${line}`;
     const standsOut = this.#format === "text" && part === "diagnosis" && level !== "info";
     for (const output of this.#outputs) {
       if (standsOut && output.isTerminal?.()) writeBlock(output, text.slice(0, -line.length - 1), line);
@@ -86,6 +86,12 @@ export class Log {
   error(part: string, line: string, structured?: StructuredLine): void {
     this.write("error", part, line, structured);
   }
+}
+
+/** Such as "2026-01-31 22:24:02.108000". As in etcd 3.4, it names no time zone. (capnslog: PrettyFormatter) */
+function localTimeText(at: Date): string {
+  const shifted = new Date(at.getTime() - at.getTimezoneOffset() * 60_000);
+  return shifted.toISOString().replace("T", " ").replace("Z", "000");
 }
 
 /** Opens the log with the outputs from the flags. Files are appended to, and created if they are missing. */
