@@ -163,3 +163,24 @@ Deno.test("between snapshots too, a follower that responds gets at most twice th
   assert.deepEqual(trimmedFor({ state: "replicate", match: 915 }), [1_000, 1_000]);
   assert.deepEqual(trimmedFor({ state: "snapshot", match: 0, next: 951 }), [950, 950]);
 });
+
+Deno.test("the log in memory keeps exactly its last 5,000 entries or 64 MiB", () => {
+  const firstKeptOf = (count: number, entryBytes: number) => {
+    const data = new Uint8Array(entryBytes);
+    const raft = {
+      firstIndex: 1,
+      lastIndex: count,
+      status: () => ({ progress: new Map() }),
+      entries: (from: number, to: number) =>
+        Array.from({ length: to - from + 1 }, (_, i) => ({ index: from + i, data })),
+      compact: (index: number) => raft.firstIndex = index + 1,
+    };
+    const trimmer = new LogTrimmer(memberOptions(3), () => Infinity, () => 0);
+    trimmer.trimByCount(raft, 0, count);
+    trimmer.trimByBytes(raft, count, 0);
+    return Math.max(1, raft.firstIndex);
+  };
+
+  assert.deepEqual([firstKeptOf(5_000, 1), firstKeptOf(5_001, 1)], [1, 2]);
+  assert.deepEqual([firstKeptOf(64, 1024 * 1024), firstKeptOf(65, 1024 * 1024)], [1, 2]);
+});

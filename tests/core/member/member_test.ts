@@ -190,6 +190,14 @@ Deno.test("requests beyond the limits are refused with etcd's messages, and add 
   assert.equal(member.instance.lastIndex, lastIndex);
 });
 
+Deno.test("requests just within the limits are served", () => {
+  const member = ManualMember.alone({ maxRequestBytes: 1_000, maxTxnOps: 2 });
+
+  // The limit applies to the log entry, as in etcd, and that has a header.
+  member.result(put("k", "x".repeat(970)), "put");
+  member.result(txnRequest({ success: [put("a"), put("b")], failure: [put("a"), put("b")] }), "txn");
+});
+
 Deno.test("a configuration change that does not fit into an entry is refused as too large", () => {
   const member = ManualMember.alone();
   const peerUrls = ["http://" + "x".repeat(70_000) + ":1"];

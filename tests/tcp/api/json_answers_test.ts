@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { EventEmitter } from "node:events";
 import { nextTick } from "node:process";
 import { setImmediate } from "node:timers";
-import { sendLarge } from "#workers/deno/api/json_answers.ts";
+import { ResultLines, sendLarge } from "#workers/deno/api/json_answers.ts";
+import { CHUNK_BYTES_MAX } from "#workers/deno/net/whole_lines.ts";
 
 const ITEM_COUNT = 50;
 const ITEM_MS = 1;
@@ -50,3 +51,17 @@ for (const isTaken of [true, false]) {
     );
   });
 }
+
+Deno.test("a message of a stream is one chunk up to 8 MiB, and is streamed beyond that", async () => {
+  const chunkCountOf = async (itemBytes: number) => {
+    const chunks: string[] = [], json = "x".repeat(itemBytes);
+    const lines = new ResultLines({ headersSent: true, write: (text: string) => chunks.push(text) } as never);
+    const large = [{ kind: "items", name: "list", items: { count: 8, json: () => json } }];
+    await new Promise<void>((resolve) => lines.write({ large } as never, resolve));
+    assert.deepEqual(JSON.parse(chunks.join("")).result.list, Array(8).fill(json));
+    return chunks.length;
+  };
+
+  assert.equal(await chunkCountOf(CHUNK_BYTES_MAX / 8 - 8), 1);
+  assert(await chunkCountOf(CHUNK_BYTES_MAX / 8) > 1);
+});

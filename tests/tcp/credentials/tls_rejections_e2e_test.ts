@@ -1,6 +1,11 @@
 // A member logs the address of each client that it refuses, the reason, and what to do.
 
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import net from "node:net";
+import tls from "node:tls";
+import { PREFACE } from "#workers/deno/http2/frames.ts";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { singleMemberFlags, toolTest, withBench } from "../../support/tools.ts";
 import { Authority, type Certificate, openssl } from "./certificates.ts";
@@ -21,6 +26,20 @@ toolTest(["openssl"], "each reason for refusing a client is named", () =>
     const logged = (reason: string) =>
       member.printed(new RegExp(`rejected connection from "127.0.0.1:\\d+" \\(.*${reason}`));
     const showing = ({ cert, key }: Certificate) => ["-cert", cert, "-key", key];
+    const connectWith = async ({ cert, key }: Certificate) => {
+      const files = { ca: readFileSync(ca.file), cert: readFileSync(cert), key: readFileSync(key) };
+      const socket = tls.connect({ host: "127.0.0.1", port: secure, ALPNProtocols: ["h2"], ...files });
+      socket.write(PREFACE);
+      await once(socket, "data");
+      return socket;
+    };
+    // The nearest certificates that are accepted.
+    const accepted = [
+      await connectWith(await ca.sign("strong", { rsaBits: 2048 })),
+      await connectWith(
+        await ca.sign("both", { extensions: "extendedKeyUsage=anyExtendedKeyUsage,clientAuth" }),
+      ),
+    ];
     net.connect(secure, "127.0.0.1").on("error", () => {}).resume();
     const cases: [string[], string, number?][] = [
       [showing(await ca.sign("old", { days: -1 })), "expired at 20"],
@@ -28,6 +47,7 @@ toolTest(["openssl"], "each reason for refusing a client is named", () =>
       [showing(await ca.sign("server", { extensions: "extendedKeyUsage=serverAuth" })), "lacks clientAuth"],
       [showing(await ca.sign("authority", { extensions: "basicConstraints=CA:true" })), "CA:FALSE"],
       [showing(await ca.sign("weak", { rsaBits: 1024 })), "at least 2048 bits"],
+      [showing(await ca.sign("any", { extensions: "extendedKeyUsage=anyExtendedKeyUsage" })), "clientAuth"],
       [showing(revoked), "revoked.*--client-crl-file"],
       [[], "no certificate.*--cert and --key"],
       [["-verify_return_error", "-CAfile", other.file], "refuses this member's certificate: UnknownCA"],
@@ -55,4 +75,7 @@ toolTest(["openssl"], "each reason for refusing a client is named", () =>
     net.connect(secure, "127.0.0.1").on("error", () => {}).resume().write("GET / HTTP/1.1\r\n\r\n");
     await logged("it speaks plain HTTP.*https://");
     await logged("did not finish the TLS handshake");
+    // That time limit does not apply after the handshake.
+    assert.deepEqual(accepted.map(({ destroyed }) => destroyed), [false, false]);
+    for (const socket of accepted) socket.destroy();
   }));

@@ -1,0 +1,73 @@
+// Which peers a server counts as connected when it judges a membership change.
+
+import assert from "node:assert/strict";
+import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
+import { type TestCluster, withCluster } from "../../support/test_cluster.ts";
+import { LINUX, toolTest } from "../../support/tools.ts";
+import { leaderOf } from "../leader.ts";
+
+const UNHEALTHY = "etcdserver: unhealthy cluster";
+let learnerCount = 0;
+
+/** Adds a learner at one member, and removes it at another. @returns the first error. */
+async function addAndRemove(
+  cluster: TestCluster,
+  addAt: number,
+  removeAt = addAt,
+): Promise<string | undefined> {
+  const ask = (at: number, verb: string, body: object) =>
+    askMember(`http://${cluster.endpoint(at)}`, `/v3/cluster/member/${verb}`, body, { timeoutMs: 60_000 });
+  // Nothing listens at this loopback address.
+  const peerURLs = [`http://127.0.0.${2 + learnerCount++ % 250}:${cluster.specs[0]!.peerPort}`];
+  const added = await ask(addAt, "add", { peerURLs, isLearner: true });
+  return added.error ?? (await ask(removeAt, "remove", { ID: added.member.ID })).error;
+}
+
+toolTest(
+  [LINUX],
+  "a silent peer prevents an addition, and a member's own pause does not",
+  () =>
+    withCluster(freePorts(3), {}, async (cluster) => {
+      const leader = await leaderOf(cluster), asked = (leader + 1) % 3, paused = (leader + 2) % 3;
+      const { pid } = cluster.processes[paused]!;
+      await eventually(
+        "all connections",
+        async () => await addAndRemove(cluster, asked) === undefined || null,
+      );
+      for (const [addAt, removeAt] of [[leader, asked], [asked, paused], [paused, leader], [paused, asked]]) {
+        assert.equal(await addAndRemove(cluster, addAt, removeAt), undefined);
+      }
+
+      Deno.kill(pid, "SIGSTOP");
+      await eventually("a refusal", async () => await addAndRemove(cluster, asked) === UNHEALTHY || null);
+
+      assert.doesNotMatch(
+        cluster.processes[asked]!.output,
+        /is not reachable: silent/,
+        "its connection is open",
+      );
+      const afterPause = addAndRemove(cluster, paused);
+      Deno.kill(pid, "SIGCONT");
+      assert.equal(await afterPause, undefined);
+    }),
+);
+
+Deno.test("with one of five down, an addition is refused as release 3.4, and accepted as 3.5", async () => {
+  const errors = [];
+  for (const release of ["3.4", "3.5"]) {
+    await withCluster(freePorts(5), { extra: [`--etcd-release=${release}`] }, async (cluster) => {
+      const leader = await leaderOf(cluster), asked = (leader + 1) % 5;
+      await eventually(
+        "all connections",
+        async () => await addAndRemove(cluster, asked) === undefined || null,
+      );
+
+      await cluster.processes[(leader + 2) % 5]!.kill();
+
+      errors.push(await addAndRemove(cluster, asked));
+    });
+  }
+
+  assert.deepEqual(errors, [UNHEALTHY, undefined]);
+});
