@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { Prng } from "#core/base/prng.ts";
+import { Pace } from "#core/base/steps.ts";
 import {
   deleteRangeRequest,
   KvStore,
@@ -365,4 +366,43 @@ Deno.test("events that do not fit into one response are sent in the next, even a
 
   assert.deepEqual(takeAll().map(({ events }) => events.length), [RESPONSE_REVISIONS_MAX, 1]);
   assert.equal(store.revision, RESPONSE_REVISIONS_MAX + 2);
+});
+
+const stepOf = (work: number) => ({
+  pace: new Pace(work),
+  seeksWatchedKeys: true,
+  packsWatchResponses: true,
+});
+
+Deno.test("a watch that has read past a compaction's revision, but sent nothing, gets each event once", () => {
+  const { store, hub, apply, create, takeAll } = watchedStore();
+  create(watch("a"));
+  apply(...["1", "2", "3", "4"].map((value) => put("a", value)));
+  assert.equal(hub.take(store, STREAM, stepOf(3)), null);
+
+  hub.keepHistory(store, 3);
+  apply(compact(3));
+  hub.onCompacted(3);
+
+  assert.deepEqual(takeAll().flatMap(({ events }) => events.map(({ kv }) => kv.modRevision)), [2, 3, 4, 5]);
+});
+
+Deno.test("many watches find their keys in kept history without each reading all of it", () => {
+  const { store, hub, apply, create } = watchedStore();
+  const keys = Array.from({ length: 500 }, (_, at) => `k${at}`);
+  for (const key of keys) create(watch(key));
+  apply(...[...keys, ...keys].map((key) => put(key, "v")));
+  hub.keepHistory(store, store.revision);
+  apply(compact(store.revision));
+  hub.onCompacted(store.revision);
+
+  let eventCount = 0, stepCount = 0;
+  for (let copy = hub; copy.hasResponse(STREAM); stepCount++) {
+    copy = WatchHub.restore(copy.capture());
+    const step = stepOf(100);
+    for (let next; (next = copy.take(store, STREAM, step));) eventCount += eventsIn(next).length;
+  }
+
+  assert.equal(eventCount, 2 * keys.length);
+  assert(stepCount < 100, `${stepCount} steps`);
 });
