@@ -13,6 +13,7 @@ await runSections({
   recording: import.meta.resolve("./recording_bench.ts"),
   tcp,
   cold,
+  failover: import.meta.resolve("./failover_bench.ts"),
   watches: import.meta.resolve("./watches_bench.ts"),
   idle: import.meta.resolve("./idle_bench.ts"),
   paste: import.meta.resolve("#extras/will_it_start/tests/paste_bench.ts"),

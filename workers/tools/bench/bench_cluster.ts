@@ -49,7 +49,7 @@ export async function productOfClone({ name, root }: { name: string; root: strin
 export class BenchCluster {
   readonly product: Product;
   readonly specs: readonly MemberSpec[];
-  readonly members: readonly MemberProcess[];
+  readonly members: MemberProcess[];
   readonly #root = Deno.makeTempDirSync({ prefix: "flotilla-bench-" });
 
   constructor(product: Product, memberCount: number) {
@@ -60,6 +60,12 @@ export class BenchCluster {
 
   async ready(): Promise<void> {
     await Promise.all(this.members.map((member) => member.ready()));
+  }
+
+  /** Starts a killed member again. */
+  async restart(at: number): Promise<void> {
+    this.members[at] = this.product.start(this.specs[at]!);
+    await this.members[at].ready();
   }
 
   /** The leader's index in `members`. */
