@@ -14,3 +14,10 @@ let { text = $bindable(), label }: { text: string; label: string } = $props();
   spellcheck="false"
   bind:value={text}
   {@attach takesFocus} />
+
+<style>
+/* In a field of one pixel, Chromium puts each character from an input method before the last. */
+input {
+  width: 2em;
+}
+</style>

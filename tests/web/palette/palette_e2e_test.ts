@@ -28,3 +28,21 @@ browserTest("on a phone the list is opened from the menu", "site", async ({ page
   await page.locator("[data-found=essay]").first().click();
   await page.waitForURL(`${url}sizing/#split-brain`);
 });
+
+browserTest(
+  "Chinese that is typed while the search loads keeps its order",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/lab`);
+    await page.locator("[data-answer=survive]").waitFor();
+    const typed = Promise.withResolvers<void>();
+    await page.route("**/assets/*.js", (route) => typed.promise.then(() => route.continue()));
+
+    await page.keyboard.press("/");
+    await page.locator("input.visually-hidden:focus").waitFor();
+    await page.keyboard.type("五台机器 leader挂了");
+    typed.resolve();
+
+    assert.equal(await page.getByRole("combobox", { name: /./ }).first().inputValue(), "五台机器 leader挂了");
+  },
+);
