@@ -222,6 +222,8 @@ export class Operator {
 
   async #undoLast(): Promise<Undoable | null> {
     const player = this.#player;
+    // The last action may still be waiting for its branch.
+    await player.branching;
     // A live member's crash is reported a moment after its press.
     await abortable(player.lane.cluster.drain?.() ?? Promise.resolve(), player.runs.signal);
     const last = this.undoableIn(player.lane);

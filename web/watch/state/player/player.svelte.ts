@@ -314,7 +314,7 @@ export class Player {
   async present(): Promise<Cluster> {
     // A cluster that runs elsewhere has only its present.
     if (this.frame.reported) this.resume();
-    if (this.pastMs !== null) await this.#branchOnce();
+    if (this.pastMs !== null) this.#beginBranch();
     await this.branching;
     if (this.lastStep === "nothing") this.lastStep = "change";
     return this.lane.cluster;
@@ -322,28 +322,18 @@ export class Player {
 
   /**
    * Concurrent actions share the pending branch, so cutting five links, or acting during an undo, creates
-   * only one.
+   * only one. They all wait for `branching`, which reports a failure and lets them go on in their order.
    */
-  async #branchOnce(atMs = this.now(), isExact = false): Promise<void> {
-    await (this.branching ?? this.branch(atMs, isExact));
+  #beginBranch(atMs = this.now(), isExact = false): void {
+    if (this.branching === null) this.branch(atMs, isExact).catch(() => {});
   }
 
   // --- Actions
 
   async act(command: ClusterCommand, press?: Press): Promise<void> {
-    await this.#branchIfSimulatorOnly(command);
+    if (this.kind === "live" && needsSimulator(command)) this.#beginBranch();
     const cluster = await this.present();
     await cluster.act(command, press);
-  }
-
-  /**
-   * Commands that need the simulator begin a branch at the present moment, because workers cannot carry them
-   * out.
-   */
-  async #branchIfSimulatorOnly(command: ClusterCommand): Promise<void> {
-    if (this.pastMs === null && this.kind === "live" && needsSimulator(command)) {
-      await this.#branchOnce();
-    }
   }
 
   /**
@@ -358,7 +348,8 @@ export class Player {
       // The record of a live cluster may have the message arrive a little earlier than the page expected.
       const middleMs = (flight.sentAtMs + flight.deliverAtMs) / 2;
       const flyingAtMs = Math.min(Math.max(nowMs, flight.sentAtMs), middleMs);
-      await this.#branchOnce(flight.held === true ? nowMs : flyingAtMs, true);
+      this.#beginBranch(flight.held === true ? nowMs : flyingAtMs, true);
+      await this.branching;
     }
     try {
       await this.lane.cluster.act(steering(flight, fate, this.lane.cluster.frame), press);
