@@ -37,6 +37,13 @@ const ENGLISH = {
   badSiteName: () => "a site's name is one word that begins with a letter, such as B or room2",
   tooManySites: (count: number) => `a cluster has at most ${count} sites`,
   badRoundTrip: (ms: number) => `a round trip takes 0 to ${ms} ms`,
+  // Timing.
+  badTimer: (tickMs: number, msMax: number) => `a timer is a multiple of ${tickMs} ms, up to ${msMax} ms`,
+  reversedTimeouts: () => "the shortest election timeout comes first",
+  badLoss: (percent: number) => `0 to ${percent}% of the messages can be lost`,
+  ownTimers: () => "this code keeps its own timers",
+  sitesHaveRoundTrips: () => "with sites, set the round trips between them",
+  noRandomTimeouts: () => "this cluster runs without random timeouts",
   // Saved runs and links.
   runTooLarge: () => "it is too large to be a run",
   endMissing: () => "its end is missing",

@@ -103,6 +103,7 @@ export class AccountBuilder {
     if (this.#faults.take(event)) this.#elections.startAfresh();
     if (action?.kind === "crash") this.#stop(action.member);
     if (action) this.#elections.leadership.review();
+    if (action) this.#elections.timers.act(action);
     if (action?.kind === "wipe") this.#requests.wipe(action.member);
     if (action?.kind === "force" || action?.kind === "restoreSnapshot") {
       this.#requests.committed.force(action.member);

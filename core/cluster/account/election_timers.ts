@@ -4,6 +4,8 @@
 import type { MemberId } from "../../base/ids.ts";
 import type { RoleCause } from "../../member/event_facts.ts";
 import type { TraceEvent } from "../../member/trace.ts";
+import type { ClusterAction } from "../actions/actions.ts";
+import { hasNoSpread } from "../actions/timing_changes.ts";
 import type { DeliveryNote } from "../network/deliveries.ts";
 import type { KnownCluster } from "./known_cluster.ts";
 import type { Ledger } from "./ledger.ts";
@@ -25,6 +27,15 @@ export class ElectionTimers {
     if (note.kind !== "arrived" || note.what !== "heartbeat") return;
     const isCurrent = note.term >= (this.#cluster.members.get(note.to)?.term ?? 0);
     if (isCurrent) this.#startsMs.set(note.to, note.atMs);
+  }
+
+  /** Timers that are aligned start again, which no event reports. */
+  act(action: ClusterAction): void {
+    const isForAll = action.kind === "timing" && hasNoSpread(action.settings);
+    const own = action.kind === "pin" && action.alignsTicks ? [action.member] : [];
+    for (const member of isForAll ? this.#cluster.members.keys() : own) {
+      this.#startsMs.set(member, this.#clock.nowMs);
+    }
   }
 
   take(member: MemberId, event: TraceEvent): void {

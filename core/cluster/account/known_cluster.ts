@@ -10,10 +10,14 @@ import { nameAt } from "../identity.ts";
 import { type ClusterLinks, HEALTHY_LINKS, isLinkAction, linksAfter } from "../actions/link_changes.ts";
 import { isCut } from "../network/links.ts";
 import { type ClusterPlan, linkDelaysOf, timingOfPlan } from "../plan.ts";
+import { type ClusterTiming, plannedTiming } from "../timing.ts";
 import { counts, type Obstacle, type Overtaking, type Part, type Tally } from "./lines.ts";
 
 /** The state before the first event of a recording that begins in the middle of a run. */
-export type Origin = Pick<ClusterFrame, "members" | "cuts" | "troubles" | "forced" | "hasLostDisk">;
+export type Origin = Pick<
+  ClusterFrame,
+  "members" | "cuts" | "troubles" | "timing" | "forced" | "hasLostDisk"
+>;
 
 interface KnownMember {
   role: Role;
@@ -27,6 +31,7 @@ export class KnownCluster {
   /** Of all members that a configuration has listed, even those that never started. */
   readonly names = new Map<MemberId, string>();
   links: ClusterLinks = HEALTHY_LINKS;
+  timing: ClusterTiming;
   /** The configuration that a leader reported last. */
   config: ConfState | null = null;
   /** The highest term that has had a leader. */
@@ -50,6 +55,7 @@ export class KnownCluster {
 
   constructor(plan: ClusterPlan, origin: Origin | null) {
     this.plan = plan;
+    this.timing = { ...plannedTiming(plan), ...origin?.timing };
     this.isForced = origin?.forced !== undefined || origin?.hasLostDisk === true;
     this.isSafe = plan.broken === undefined && plan.learner === undefined && !this.isForced;
     if (origin === null) return;
@@ -82,6 +88,7 @@ export class KnownCluster {
       this.#member(action.member).state = action.kind === "pause" ? "paused" : "running";
     }
     if (action.kind === "clock") this.#ticksMs.set(action.member, action.tickEveryMs);
+    if (action.kind === "timing") this.timing = { ...this.timing, ...action.settings };
     if (action.kind === "wipe") this.#wiped.add(action.member);
     if (action.kind === "force" || action.kind === "restoreSnapshot") {
       this.isForced = true;
@@ -128,7 +135,8 @@ export class KnownCluster {
     if (state === "down" && this.#starting.has(to)) return "starting";
     if (state !== "running") return state;
     const loss = this.links.troubles.find((link) => link.from === from && link.to === to)?.lossPerMille ?? 0;
-    return isCut(this.links.cuts, from, to) || loss >= 1000 ? "cut" : loss > 0 ? "lossy" : null;
+    if (isCut(this.links.cuts, from, to) || loss >= 1000) return "cut";
+    return loss + this.timing.lossPerMille > 0 ? "lossy" : null;
   }
 
   /** What keeps a message or its reply from arriving. */

@@ -76,8 +76,10 @@ export class Storms {
 
   passTo(ms: number): void {
     if (this.#replacing === null) return;
-    const { electionTicks, tickMs } = timingOfPlan(this.#cluster.plan);
-    const lastedAtMs = this.#leaderChangedAtMs + LASTING_TIMEOUTS * electionTicks * tickMs;
+    const { plan, timing: { electionTicks: [min, max] } } = this.#cluster;
+    // With etcd's spread, both are the configured timeout.
+    const timeoutMs = Math.max(min, (max + 1) / 2) * timingOfPlan(plan).tickMs;
+    const lastedAtMs = this.#leaderChangedAtMs + LASTING_TIMEOUTS * timeoutMs;
     if (ms < lastedAtMs) return;
     this.#endReplacing();
     if (this.changes.at(-1)?.storm?.kind === "replacedLeaders") this.#publish(null, lastedAtMs);

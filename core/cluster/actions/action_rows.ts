@@ -190,6 +190,8 @@ const ROWS = {
   /** faketime does not work on etcd: Go reads the clock without the C library. */
   clock: {},
   leap: {},
+  /** etcd reads its timers only when it starts. */
+  timing: {},
   pin: {},
   alignTimers: {},
   spreadTimers: {},

@@ -5,6 +5,7 @@ import type { MemberId } from "../../base/ids.ts";
 import type { ClientRequest, MemberInfo, WatchCreate, WatchMessage } from "../../member/io.ts";
 import type { LinkSettings } from "../network/links.ts";
 import type { LayoutAction } from "../sites/sites.ts";
+import type { TimingChange } from "../timing.ts";
 
 export type OperatorAction =
   /**
@@ -70,7 +71,9 @@ export type OperatorAction =
   /** Only members of the same group exchange messages. */
   | { readonly kind: "partition"; readonly groups: readonly (readonly MemberId[])[] }
   | LayoutAction
-  /** Resets every link. The round trips between sites stay. */
+  /** Sets the timers of all members and the quality of all links. The faults of single ones come on top. */
+  | { readonly kind: "timing"; readonly settings: TimingChange }
+  /** Resets every link. The cluster's timing and the round trips between sites stay. */
   | { readonly kind: "heal" }
   | {
     readonly kind: "link";
@@ -119,6 +122,7 @@ const SIMULATOR_ONLY = [
   "frame",
   "clock",
   "leap",
+  "timing",
   "tightenDisk",
   "corruptDisk",
   "restoreDisk",

@@ -26,7 +26,14 @@ type FaultReader = (member: HostedMember, frame: ClusterFrame) => readonly Lasti
 const SIGNS: Readonly<
   Record<
     OperatorAction["kind"],
-    FaultReader | "drawnOnDisc" | "drawnAsRole" | "drawnOnMessage" | "drawnAsSites" | "repair" | "passes"
+    | FaultReader
+    | "drawnOnDisc"
+    | "drawnAsRole"
+    | "drawnOnMessage"
+    | "drawnAsSites"
+    | "drawnOnButton"
+    | "repair"
+    | "passes"
   >
 > = {
   fillDisk: ({ disk }) => disk?.full ? [{ kind: "fullDisk" }] : [],
@@ -49,6 +56,7 @@ const SIGNS: Readonly<
   frame: "drawnOnMessage",
   move: "drawnAsSites",
   roundTrip: "drawnAsSites",
+  timing: "drawnOnButton",
   restart: "repair",
   resume: "repair",
   restoreDisk: "repair",

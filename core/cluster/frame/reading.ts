@@ -7,6 +7,7 @@ import type { ClusterFrame, Flight, HostedMember } from "./frame.ts";
 import { connectedGroups, isCut, type LinkQuality, type LinkState, linkState } from "../network/links.ts";
 import type { Timing } from "../../member/options.ts";
 import { timingOfPlan } from "../plan.ts";
+import { timersAfter } from "../timing.ts";
 import { answersTo, isUp, type Quorum, quorumIn } from "./quorum.ts";
 import { Failure } from "../../base/reason.ts";
 import { REASONS } from "../reasons.ts";
@@ -60,7 +61,7 @@ export function discOf(member: HostedMember): Disc {
 }
 
 export function timingOf(frame: ClusterFrame): Timing {
-  return timingOfPlan(frame.plan);
+  return timersAfter(timingOfPlan(frame.plan), frame.timing);
 }
 
 /** How long a tick of this member takes, which differs from the configured time under a fast or slow clock. */

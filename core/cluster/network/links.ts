@@ -70,6 +70,16 @@ export function qualityOf(settings: Partial<LinkSettings>, base: LinkSettings): 
   };
 }
 
+type Delays = Pick<LinkSettings, "delayMsMin" | "delayMsMax">;
+
+/** The delays that give another mean round trip. They vary as much as before, as far as there is room. */
+export function withRoundTrip(usual: Delays, roundTripMs: number | undefined): Delays {
+  if (roundTripMs === undefined) return usual;
+  const jitterMs = usual.delayMsMax - usual.delayMsMin;
+  const delayMsMin = Math.max(0, Math.floor((roundTripMs - jitterMs) / 2));
+  return { delayMsMin, delayMsMax: roundTripMs - delayMsMin };
+}
+
 export function isHealthyLink({ delayMs, lossPerMille, duplicatePerMille }: LinkQuality): boolean {
   return delayMs === 0 && lossPerMille === 0 && duplicatePerMille === 0;
 }

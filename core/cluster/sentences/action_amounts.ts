@@ -8,7 +8,8 @@ import { type ClusterPlan, linkDelaysOf, TIMING } from "../plan.ts";
  * The event's names, followed by its amounts:
  * - a clock: its speed as a percentage of the usual one;
  * - a leap: milliseconds;
- * - a link: extra milliseconds, percentages lost and duplicated, and kB/s; each empty if it was not set.
+ * - a link: extra milliseconds, percentages lost and duplicated, and kB/s; each empty if it was not set;
+ * - timing: the round trip, the heartbeat, the shortest and longest timeout, and the percentage lost; likewise.
  */
 export function namesAndAmounts({ names, facts }: OperatorEvent, plan: ClusterPlan): readonly string[] {
   switch (facts?.kind) {
@@ -16,6 +17,12 @@ export function namesAndAmounts({ names, facts }: OperatorEvent, plan: ClusterPl
       return [...names, `${Math.round(100 * TIMING[plan.profile].tickMs / facts.tickEveryMs)}`];
     case "leap":
       return [...names, `${facts.ticks * TIMING[plan.profile].tickMs}`];
+    case "timing": {
+      const { roundTripMs, heartbeatTicks, electionTicks, lossPerMille } = facts.settings;
+      const inMs = (ticks?: number) => ticks && ticks * TIMING[plan.profile].tickMs;
+      const timersMs = [heartbeatTicks, electionTicks?.[0], electionTicks?.[1]].map(inMs);
+      return [roundTripMs, ...timersMs, lossPerMille && lossPerMille / 10].map((one) => `${one ?? ""}`);
+    }
     case "link": {
       const { delayMsMin, delayMsMax, lossPerMille, duplicatePerMille, bytesPerSecond } = facts.settings;
       const usual = linkDelaysOf(plan);

@@ -63,6 +63,7 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
       ? `${a}'s clock is back to normal.`
       : `${a}'s clock runs at ${percent}% of the usual speed.`,
   leap: (a, ms) => `${a}'s clock has jumped ${ms} ms ahead.`,
+  timing: (_a, _b, names) => `The timing has changed: ${timingInEnglish(names, " is ").join(", ")}.`,
   pin: (a, b) => `${a}'s election timeout is set to ${b === "1" ? "1 tick" : `${b} ticks`}.`,
   alignTimers: () => ["The election timers are aligned.", " They have the same timeout."],
   spreadTimers: (a) => ["The election timers are staggered.", ` ${a} times out first.`],
@@ -102,6 +103,20 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
       : "The clock stops: the page was too slow.",
   resumeClock: () => "The clock runs again.",
 };
+
+/** Each setting that an action has changed, joined to its new value by `verb`. */
+export function timingInEnglish(amounts: readonly string[], verb: string): readonly string[] {
+  const [roundTrip, heartbeat, min, max, loss] = amounts;
+  const timeouts = min === max
+    ? ["every election timeout", `${min} ms`]
+    : ["the election timeout", `${min}–${max} ms`];
+  return [
+    roundTrip && ["the round trip", `${roundTrip} ms`],
+    heartbeat && ["the heartbeat interval", `${heartbeat} ms`],
+    min && timeouts,
+    loss && ["message loss", `${loss}%`],
+  ].flatMap((setting) => setting ? setting.join(verb) : []);
+}
 
 export function actionInEnglish(verb: ActionVerb, names: readonly string[]): Wording {
   const [a = "?", b = "?"] = names.map((name) => abbreviate(name));

@@ -61,6 +61,7 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
   clock: (a, percent) =>
     percent === "100" ? `${a} 的时钟恢复正常。` : `${a} 的时钟${B}以平常 ${percent}% 的速度运行。`,
   leap: (a, ms) => `${a} 的时钟向前跳了 ${ms} 毫秒。`,
+  timing: (_a, _b, names) => `${timingInChinese(names).join(`，${B}`)}。`,
   pin: (a, b) => `${a} 的选举计时器${B}设为 ${b} 个 tick。`,
   alignTimers: () => ["选举计时器已对齐。", `${B}它们的超时时间相同。`],
   spreadTimers: (a) => ["选举计时器已错开。", `${B}${a} 的最先到期。`],
@@ -97,6 +98,16 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
   pauseClock: (why) => why === "hidden" ? "页面在后台，时钟停住。" : "页面跟不上，时钟停住。",
   resumeClock: () => "时钟继续走。",
 };
+
+export function timingInChinese(amounts: readonly string[]): readonly string[] {
+  const [roundTrip, heartbeat, min, max, loss] = amounts;
+  return [
+    roundTrip && `往返时延设为 ${roundTrip} 毫秒`,
+    heartbeat && `心跳间隔设为 ${heartbeat} 毫秒`,
+    min && (min === max ? `选举超时全部设为 ${min} 毫秒` : `选举超时设为 ${min}–${max} 毫秒`),
+    loss && `丢包率设为 ${loss}%`,
+  ].flatMap((setting) => setting || []);
+}
 
 export function actionInChinese(verb: ActionVerb, names: readonly string[]): Wording {
   const [a = "?", b = "?"] = names.map((name) => abbreviate(name));

@@ -18,6 +18,8 @@ import {
   unstartedMembers,
 } from "./membership_queries.ts";
 import type { ExternalActions, TurnTaker } from "./external_actions.ts";
+import { clusterTimingOf } from "../timing.ts";
+import { drawTiming } from "./timing_draws.ts";
 import { drawPartition, type PartitionShape } from "./partition_shapes.ts";
 
 export type FaultKind =
@@ -38,8 +40,10 @@ export type FaultKind =
   | "leap"
   | "transfer"
   | "elect"
-  | "members";
+  | "members"
+  | "timing";
 
+/** "timing" is left out: hunt_plan.ts gives it to seeds of its own. */
 export const FAULT_KINDS: readonly FaultKind[] = [
   "crash",
   "powerCut",
@@ -163,6 +167,7 @@ export class FaultInjector implements TurnTaker {
     const { sim } = turns;
     this.#state.active = false;
     turns.act({ kind: "heal" });
+    if (sim.timing.change) turns.act({ kind: "timing", settings: clusterTimingOf(sim.plan) });
     for (const member of sim.ids) {
       turns.act({ kind: "slowDisk", member, delayMs: 1 });
       turns.act({ kind: "freeDisk", member });
@@ -273,6 +278,8 @@ export class FaultInjector implements TurnTaker {
         return this.#do({ kind: "elect", member });
       case "members":
         return this.#changeMembers(ids, member);
+      case "timing":
+        return this.#do({ kind: "timing", settings: drawTiming(clusterTimingOf(sim.plan), this.#prng) });
     }
   }
 

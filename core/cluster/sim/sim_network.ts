@@ -4,11 +4,12 @@
 
 import { clonePlain } from "../../base/clone.ts";
 import type { MemberId } from "../../base/ids.ts";
-import { type LinkSettings, qualityOf } from "../network/links.ts";
+import { type LinkSettings, qualityOf, withRoundTrip } from "../network/links.ts";
 import { Prng, type PrngState } from "../../base/prng.ts";
 import type { Network } from "../../member/ports.ts";
 import { encodeMessage } from "../../member/wire/peer_codec.ts";
 import { siteDelayMs, type SiteLayout } from "../sites/sites.ts";
+import type { TimingChange } from "../timing.ts";
 import type { EventQueue } from "./event_queue.ts";
 import { SimFrame } from "./frame.ts";
 
@@ -37,6 +38,8 @@ export class SimNetwork {
   #settings = new Map<string, Partial<LinkSettings>>();
   #cut = new Set<string>();
   layout: SiteLayout | undefined;
+  /** The simulator sets it, and saves it. */
+  timing: TimingChange | undefined;
   /** The names by which `layout` knows the members. */
   readonly names = new Map<MemberId, string>();
   /**
@@ -203,13 +206,26 @@ export class SimNetwork {
 
   #linkOf(from: MemberId, to: MemberId): LinkSettings {
     const own = this.#settings.size > 0 ? this.#settings.get(this.#keyOf(from, to)) : undefined;
-    const link = own === undefined ? this.#base : { ...this.#base, ...own };
+    const planned = own === undefined ? this.#base : { ...this.#base, ...own };
+    const link = this.timing === undefined ? planned : this.#withTiming(planned, own?.lossPerMille ?? 0);
     if (this.layout === undefined) return link;
     const siteMs = siteDelayMs(this.layout, this.names.get(from) ?? "", this.names.get(to) ?? "");
     if (siteMs === null) return link;
     // The distance between the sites replaces the usual delay. What a fault has added stays.
-    const delayMs = siteMs + qualityOf(link, this.#base).delayMs;
+    const delayMs = siteMs + qualityOf(planned, this.#base).delayMs;
     return { ...link, delayMsMin: delayMs, delayMsMax: delayMs };
+  }
+
+  /** The cluster's timing replaces the plan's delay and loss. What a fault has added stays. */
+  #withTiming(link: LinkSettings, ownLossPerMille: number): LinkSettings {
+    const { roundTripMs, lossPerMille: loss } = this.timing!;
+    const usual = withRoundTrip(this.#base, roundTripMs);
+    const delayMsMin = Math.max(0, usual.delayMsMin + link.delayMsMin - this.#base.delayMsMin);
+    const delayMsMax = Math.max(delayMsMin, usual.delayMsMax + link.delayMsMax - this.#base.delayMsMax);
+    const lossPerMille = loss === undefined
+      ? link.lossPerMille
+      : loss + Math.round(ownLossPerMille * (1000 - loss) / 1000);
+    return { ...link, delayMsMin, delayMsMax, lossPerMille };
   }
 
   #keyOf(from: MemberId, to: MemberId): string {

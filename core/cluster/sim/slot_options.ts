@@ -29,7 +29,7 @@ export function slotOptions(
     name: info.name,
     clientUrls: info.clientUrls,
     bootstrap,
-    timing: plan.timing,
+    timing: host.timing().timers,
     rules: plan.rules,
     raft: {
       ...(appendBytesMax !== undefined && { messageBytesMax: appendBytesMax }),

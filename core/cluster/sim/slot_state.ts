@@ -19,6 +19,7 @@ import type { SimFrame } from "./frame.ts";
 import type { SimDiskState } from "./sim_disk.ts";
 import type { SimNetwork } from "./sim_network.ts";
 import type { SimSettings } from "./sim_settings.ts";
+import type { SimTiming } from "./sim_timing.ts";
 
 export type SimMemberState = "running" | "paused" | "stopped" | "refused" | "removed";
 
@@ -35,6 +36,7 @@ export interface SlotHost {
   readonly algorithm: RaftAlgorithm | null;
   /** One generator for all slots. The order of draws is the same in every run. */
   readonly prng: Prng;
+  timing(): SimTiming;
   peerLinksOf(member: MemberId): PeerLinks;
   /** What a member that starts on an empty disk can learn from its peers. */
   surroundings(): Surroundings;

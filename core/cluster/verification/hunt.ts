@@ -223,7 +223,12 @@ export class Hunt {
     if (sessions.watcherCount === 0 && sessions.lesseeCount === 0) return;
     // A new leader gives every lease its full time again, so leases expire only if the leader stays.
     this.#endLosses();
-    const { tickMs, electionTicks } = cluster.timing;
+    const { tickMs } = cluster.timing;
+    // The shortest TTL follows the election timeout, and a lease keeps the one that it was granted.
+    const changedTicks = this.faults.done.map(({ action }) =>
+      action.kind === "timing" ? action.settings.electionTicks?.[0] ?? 0 : 0
+    );
+    const electionTicks = Math.max(cluster.timing.electionTicks, ...changedTicks);
     const leaseMs = sessions.lesseeCount > 0 ? Math.max(...LEASE_TTL_CHOICES) * 1000 : 0;
     const restMs = leaseMs + 4 * electionTicks * tickMs + 2 * sessions.readingMsMax;
     this.turns.runFor(Math.ceil((restMs * (1000 + 2 * cluster.clockDriftPerMille)) / 1000));

@@ -43,10 +43,17 @@ const SECOND_OPINION_EVERY = 8;
  */
 const BANDWIDTH_EVERY = 8;
 
+/** One seed in this many also changes the cluster's timing. */
+const TIMING_EVERY = 5;
+
 /** Timing, rules and limits are those that the page allows, so that every failing run can be opened there. */
 export function drawHuntPlan(seed: number): HuntPlan {
   const prng = new Prng(seed).fork();
-  const plan = drawFaults(seed, prng);
+  const drawn = drawFaults(seed, prng);
+  const kinds = seed % TIMING_EVERY === TIMING_EVERY - 1
+    ? [...drawn.faults.kinds, "timing" as const]
+    : drawn.faults.kinds;
+  const plan = { ...drawn, faults: { ...drawn.faults, kinds } };
   if (seed % BANDWIDTH_EVERY !== BANDWIDTH_EVERY - 1) return plan;
   const link = { ...plan.cluster.link, bytesPerSecond: prng.pick([1_000_000, 10_000_000]) };
   // A leader takes several snapshots of its own while it sends one.

@@ -16,10 +16,11 @@ const SLOW_WRITE_SPREAD = 4;
  * @param slowWriteTicks 0 for a fast disk.
  */
 export function drawElectionTimeout(
-  { electionTicks, prng }: RaftOptions,
+  { electionTicks, electionTicksMax = 2 * electionTicks - 1, prng }: RaftOptions,
   rules: RaftRules,
   slowWriteTicks: number,
 ): number {
   const spread = slowWriteTicks > 0 ? prng.below(SLOW_WRITE_SPREAD * slowWriteTicks) : 0;
-  return rules.randomizedElectionTimeout(electionTicks, prng.below(electionTicks)) + spread;
+  const randomTicks = prng.between(0, electionTicksMax - electionTicks);
+  return rules.randomizedElectionTimeout(electionTicks, randomTicks) + spread;
 }

@@ -13,6 +13,8 @@ export interface RaftOptions {
    * campaigns. Must be greater than heartbeatTicks.
    */
   readonly electionTicks: number;
+  /** Another longest timeout, for experiments. They may also have a heartbeat that is too slow. */
+  readonly electionTicksMax?: number | undefined;
   readonly heartbeatTicks: number;
   /** Request pre-votes before entering a new term. (Thesis §9.6) */
   readonly preVote: boolean;

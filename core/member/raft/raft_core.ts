@@ -99,7 +99,7 @@ export class RaftCore {
   constructor(options: RaftOptions, host: RaftHost, log: RaftLog) {
     assert(options.heartbeatTicks >= 1, `heartbeatTicks ${options.heartbeatTicks} is below 1`);
     assert(
-      options.electionTicks > options.heartbeatTicks,
+      options.electionTicks > options.heartbeatTicks || options.electionTicksMax !== undefined,
       `electionTicks ${options.electionTicks} must exceed heartbeatTicks ${options.heartbeatTicks}`,
     );
     assert(options.inflightMessagesMax >= 1, `inflightMessagesMax ${options.inflightMessagesMax} is below 1`);

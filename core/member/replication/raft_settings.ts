@@ -21,6 +21,7 @@ export function raftOptionsOf(
   return {
     id,
     electionTicks: timing.electionTicks,
+    electionTicksMax: timing.electionTicksMax,
     heartbeatTicks: timing.heartbeatTicks,
     preVote: rules.preVote,
     checkQuorum: rules.checkQuorum,

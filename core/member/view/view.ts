@@ -52,6 +52,8 @@ export interface MemberView {
     /** The election timeout of this round: the member campaigns at this many ticks. */
     readonly deadlineTicks: number;
     readonly electionTicks: number;
+    /** Set where a simulated cluster's timers were changed. */
+    readonly electionTicksMax?: number;
     readonly heartbeatElapsedTicks: number;
     readonly heartbeatTicks: number;
   };

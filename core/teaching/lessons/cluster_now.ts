@@ -7,7 +7,7 @@ import type { ScriptCluster } from "./script_cluster.ts";
 
 /** The current state of the cluster. Read it before the run continues. */
 export function clusterNow(cluster: ScriptCluster, number: number): ClusterNow {
-  const { timing, rules } = cluster.sim.plan;
+  const { rules } = cluster.sim.plan, timing = cluster.sim.timing.timers;
   let members: readonly MemberNow[] | null = null;
   return {
     number,

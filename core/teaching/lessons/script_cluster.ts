@@ -87,7 +87,7 @@ export class ScriptCluster {
 
   /** Sends a client's request and waits for the answer, or until it can no longer arrive. */
   *askAndWait(member: MemberId, request: ClientRequest): Waits<ClientOperation> {
-    const { timing } = this.sim.plan;
+    const timing = this.sim.timing.timers;
     const requestId = this.journal.ask(member, request);
     const limitMs = timing.requestTimeoutTicks * timing.tickMs + ANSWER_GRACE_MS;
     yield { done: () => this.journal.history.operation(requestId)!.outcome !== "waiting", limitMs };
@@ -100,7 +100,7 @@ export class ScriptCluster {
     this.journal.takeOperatorAnswers();
     const noOpReason = this.run.act(action);
     if (noOpReason !== null) return this.names.shownIn(withShortNames(noOpReason));
-    if (action.kind !== "elect" && action.kind !== "pin" && action.kind !== "transfer") return null;
+    if (!["elect", "pin", "timing", "transfer"].includes(action.kind)) return null;
     this.run.runFor(0);
     const refusal = this.journal.takeOperatorAnswers().find((answer) => answer.kind === "error");
     return refusal?.kind === "error" ? refusal.message : null;

@@ -225,6 +225,7 @@ class ScenarioExport {
       case "restoreDisk":
       case "clock":
       case "leap":
+      case "timing":
       case "pin":
       case "frame":
       case "watch":

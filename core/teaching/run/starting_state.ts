@@ -84,6 +84,7 @@ function faultsOf(sim: Simulator): readonly ClusterAction[] {
     ];
   });
   return [
+    ...(sim.timing.change ? [{ kind: "timing", settings: sim.timing.change } as const] : []),
     ...sim.network.settings().map(([from, to, settings]) => ({ kind: "link", from, to, settings }) as const),
     ...sim.network.cuts().map(([from, to]) => ({ kind: "cut", from, to }) as const),
     ...ofMembers,

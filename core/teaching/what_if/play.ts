@@ -42,7 +42,7 @@ export class FuturePlay {
     for (const id of needed) this.#bringBack(id);
     this.#connect(candidate, needed);
     const number = this.#numberOf(candidate);
-    const { electionTicks, tickMs } = this.run.sim.plan.timing;
+    const { electionTicks, tickMs } = this.run.sim.timing.timers;
     for (let count = 0; count < CAMPAIGNS_MAX && !this.#builder.leads(number); count++) {
       this.#builder.elect(number);
       // The result is known within one election timeout.
@@ -148,7 +148,7 @@ export class FuturePlay {
   /** Sends a write, and checks that it does not commit within the request timeout. */
   expectWriteTimeout(): void {
     this.#builder.release();
-    const { requestTimeoutTicks, tickMs } = this.run.sim.plan.timing;
+    const { requestTimeoutTicks, tickMs } = this.run.sim.timing.timers;
     const commit = (): number => Math.max(0, ...this.#running().map((id) => this.#viewOf(id).commit));
     // Entries from before the stop may still be committed.
     const before = Math.max(0, ...this.#running().map((id) => this.#viewOf(id).lastIndex));

@@ -50,6 +50,7 @@ export function scriptedRuns(): Readonly<Record<string, SimRun>> {
     "requests to a follower": requests(2),
     "watches": watches(),
     "processes and clocks": processes(),
+    "timing": timing(),
     "disks": disks(),
     "links and messages": links(),
     "membership": membership(),
@@ -104,6 +105,20 @@ function processes(): SimRun {
     { kind: "leap", member, ticks: 30 },
     { kind: "crash", member },
   );
+  return script.run;
+}
+
+function timing(): SimRun {
+  const script = new Script();
+  script.play(
+    { kind: "slowNetwork", member: script.id(3), delayMs: 50 },
+    { kind: "timing", settings: { roundTripMs: 41, lossPerMille: 100 } },
+    { kind: "timing", settings: { heartbeatTicks: 1, electionTicks: [4, 4] } },
+    { kind: "crash", member: script.id(1) },
+    { kind: "restart", member: script.id(1) },
+    { kind: "timing", settings: { heartbeatTicks: 9, electionTicks: [3, 20] } },
+  );
+  script.wait(800);
   return script.run;
 }
 

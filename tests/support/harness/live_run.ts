@@ -201,6 +201,7 @@ function asError({ message }: Error): ClientResponse {
 /** The live cluster as its members last reported it. */
 class LiveClusterReader implements ClusterReader {
   readonly plan: SimSettings;
+  readonly timing: ClusterReader["timing"];
   readonly #cluster: Cluster;
   /** Members that were removed. */
   readonly #former = new Map<MemberId, HostedMember>();
@@ -208,6 +209,7 @@ class LiveClusterReader implements ClusterReader {
   constructor(cluster: Cluster, plan: SimSettings) {
     this.#cluster = cluster;
     this.plan = plan;
+    this.timing = { timers: plan.timing };
   }
 
   get nowMs(): number {

@@ -103,6 +103,7 @@ export class SimPicture {
       flights: [...this.flightsOf(run, planned), ...this.#stopped],
       cuts,
       troubles: faultsOf(run),
+      ...(run.sim.timing.change && { timing: run.sim.timing.change }),
       ...(run.sim.network.layout !== undefined && { layout: run.sim.network.layout }),
       ...(run.sim.forced.length > 0 && { forced: run.sim.forced }),
       ...(run.sim.restartedEmpty.length > 0 && { hasLostDisk: true }),
@@ -121,7 +122,7 @@ export class SimPicture {
   pastOf(run: SimRun, { events, clock }: Pick<ClusterFrame, "events" | "clock">): ClusterFrame {
     const ms = Math.min(Math.floor(clock.virtualOriginMs), run.nowMs);
     const picture = new SimPicture(this.#shownBefore);
-    const past = run.at(ms - LOOKBACK_MS, {
+    const past = run.at(ms - LOOKBACK_MS - longestDelayMs(run), {
       onSend: (from, to, frame, atMs, isLost) => picture.sent(frame, { from, to, atMs, isLost }),
     });
     past.advanceTo(ms);
@@ -233,11 +234,21 @@ function flightOf(
   return { kind, from, to, sentAtMs, reject, summary: summarize(message), sizeBytes: frame.length };
 }
 
+/** The longest one-way delay that a change of timing has set in this run; 0 without any. */
+function longestDelayMs({ from, actions }: SimRun): number {
+  const changes = [
+    from?.timing,
+    ...actions.flatMap(({ action }) => action.kind === "timing" ? action.settings : []),
+  ];
+  return Math.ceil(Math.max(...changes.map((change) => change?.roundTripMs ?? 0)) / 2);
+}
+
 function faultsOf(run: SimRun): readonly LinkFault[] {
   const { base } = run.sim.network;
   return run.sim.network.settings().flatMap(([from, to, own]): LinkFault[] => {
     const delayMs = Math.max(0, (own.delayMsMin ?? base.delayMsMin) - base.delayMsMin);
-    const { lossPerMille = base.lossPerMille, duplicatePerMille = base.duplicatePerMille } = own;
+    const usualLoss = run.sim.timing.change?.lossPerMille === undefined ? base.lossPerMille : 0;
+    const { lossPerMille = usualLoss, duplicatePerMille = base.duplicatePerMille } = own;
     const isHealthy = delayMs === 0 && lossPerMille === 0 && duplicatePerMille === 0;
     return isHealthy ? [] : [{ from, to, delayMs, lossPerMille, duplicatePerMille }];
   });

@@ -28,6 +28,7 @@ const REPLAYABLE = new Set([
 
 const REASONS: readonly (readonly [RegExp, string])[] = [
   [/^pin$/, "a real election timer cannot be set"],
+  [/^timing$/, "a real member reads its timers only when it starts"],
   [/-disk$/, "disk faults are only simulated"],
   [/^(deed|years|stress)$/, "this happens on the page, not in a cluster"],
   [/^(overwrite|defrag|disarm)$/, "simulated database sizes are only estimates"],

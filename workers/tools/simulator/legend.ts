@@ -32,6 +32,7 @@ const LETTERS: Readonly<Record<ActionKind, string>> = {
   partition: "|",
   heal: "h",
   link: "~",
+  timing: "K",
   pin: "!",
   request: "m",
   force: "O",

@@ -8,7 +8,14 @@ import { REASONS } from "../../reasons.ts";
 import { HELD_AT_MS } from "../../sim/event_queue.ts";
 import { isSiteLayout } from "../../sites/sites.ts";
 import { hasCorrectRules } from "../unverified_state.ts";
-import { ACTION, DELAY_MS, LINK_SETTINGS, MEMBER_INFO, TICK_EVERY_MS } from "./saved_actions.ts";
+import {
+  ACTION,
+  DELAY_MS,
+  LINK_SETTINGS,
+  MEMBER_INFO,
+  TICK_EVERY_MS,
+  TIMING_SETTINGS,
+} from "./saved_actions.ts";
 import { CORRECT_MEMBERS, DISK, MEMBER_LIST } from "./saved_members.ts";
 import { MEMBER_ID } from "./saved_requests.ts";
 
@@ -49,6 +56,7 @@ const CAPTURED_CLUSTER = v.object({
     tickEveryMs: TICK_EVERY_MS,
     diskDelayMs: v.object({ min: DELAY_MS, max: DELAY_MS }),
   })),
+  timing: v.optional(TIMING_SETTINGS),
   hash: HASH,
   eventCount: COUNT,
   nextRequestId: COUNT,

@@ -12,6 +12,12 @@ import {
 } from "#core/base/schema.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import type { ClusterAction } from "../../actions/actions.ts";
+import {
+  LOSS_PER_MILLE_MAX,
+  TIMER_TICKS_MAX,
+  TIMING_ROUND_TRIP_MS_MAX,
+} from "../../actions/timing_changes.ts";
+import type { TimingChange } from "../../timing.ts";
 import { placeOfName } from "../../identity.ts";
 import type { LinkSettings } from "../../network/links.ts";
 import { isSiteName, ROUND_TRIP_MS_MAX } from "../../sites/placement.ts";
@@ -61,6 +67,19 @@ function hasValidDelayMax({ delayMsMin: min, delayMsMax: max }: Partial<LinkSett
   return max !== undefined && min <= max && max - min < DRAW_COUNT_MAX;
 }
 
+const TIMER_TICKS = integerIn(1, TIMER_TICKS_MAX);
+
+export const TIMING_SETTINGS = v.strictObject(
+  {
+    roundTripMs: v.optional(integerIn(0, TIMING_ROUND_TRIP_MS_MAX)),
+    heartbeatTicks: v.optional(TIMER_TICKS),
+    electionTicks: v.optional(
+      v.pipe(v.strictTuple([TIMER_TICKS, TIMER_TICKS]), v.check(([min, max]) => min <= max)),
+    ),
+    lossPerMille: v.optional(integerIn(0, LOSS_PER_MILLE_MAX)),
+  } satisfies FieldsOf<TimingChange>,
+);
+
 type SavedActions = {
   readonly [Kind in ClusterAction["kind"]]: {
     /** A run with this action gets at least this format, so that older releases refuse it as newer. */
@@ -91,6 +110,7 @@ export const SAVED_ACTIONS: SavedActions = {
 
   clock: { since: 1, fields: { member, tickEveryMs: TICK_EVERY_MS } },
   leap: { since: 1, fields: { member, ticks: integerIn(0, LEAP_TICKS_MAX) } },
+  timing: { since: 17, fields: { settings: TIMING_SETTINGS } },
   elect: { since: 1, fields: { member } },
   transfer: { since: 1, fields: { to: member } },
   pin: {

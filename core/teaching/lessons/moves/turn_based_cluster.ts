@@ -139,7 +139,7 @@ export class TurnBasedCluster {
     for (let heartbeat = 0; heartbeat < SETTLING_HEARTBEAT_COUNT; heartbeat++) {
       const leaders = this.#cluster.running().filter((id) => sim.view(id)!.role === "leader");
       for (const member of leaders) {
-        this.#cluster.act({ kind: "leap", member, ticks: sim.plan.timing.heartbeatTicks });
+        this.#cluster.act({ kind: "leap", member, ticks: sim.timing.timers.heartbeatTicks });
       }
       this.#run(`run for=${EXCHANGE_MS}ms`);
     }

@@ -5,6 +5,8 @@ import type { MemberId } from "#core/base/ids.ts";
 import { MEMBER_ACTIONS } from "#core/cluster/actions/action_rows.ts";
 import type { OperatorAction } from "#core/cluster/actions/actions.ts";
 import type { LinkSettings } from "#core/cluster/network/links.ts";
+import { changeInTicks, invalidTiming } from "#core/cluster/actions/timing_changes.ts";
+import type { TimingChange } from "#core/cluster/timing.ts";
 import type { Arguments } from "./arguments.ts";
 import { readSiteActions, SITE_USAGE } from "./site_words.ts";
 import type { ScriptCluster } from "../script_cluster.ts";
@@ -12,6 +14,8 @@ import type { ScriptCluster } from "../script_cluster.ts";
 const LINK_AND_TIMER_USAGES = {
   transfer: "transfer <member>",
   pin: "pin <member> deadline=<duration>",
+  timing:
+    "timing [round-trip=<duration>] [heartbeat=<duration>] [timeouts=<duration>..<duration>] [loss=<share>]",
   cut: "cut <member> <member> [one-way]",
   mend: "mend [<member> <member>] [one-way]",
   partition: "partition <member>,… | <member>,… [| …]",
@@ -61,6 +65,8 @@ export function readActions(
       if (deadlineTicks < 1) args.fail(`expected deadline= of at least ${cluster.sim.plan.timing.tickMs}ms`);
       return [{ kind: "pin", member: readMember(args, cluster), deadlineTicks }];
     }
+    case "timing":
+      return [{ kind: "timing", settings: timingSettings(args, cluster) }];
     case "cut":
       return directions(args, cluster).map(([from, to]) => ({ kind: "cut", from, to }));
     case "mend":
@@ -103,6 +109,25 @@ function groups(args: Arguments, cluster: ScriptCluster): readonly (readonly Mem
   const lists = text.split("|").map((group) => group.split(/[\s,]+/).filter((word) => word !== ""));
   if (text === "" || lists.some((list) => list.length === 0)) args.fail("expected groups like n1,n2 | n3");
   return lists.map((list) => list.map((word) => readMember(args, cluster, word)));
+}
+
+function timingSettings(args: Arguments, { sim }: ScriptCluster): TimingChange {
+  const duration = (name: string) => {
+    const text = args.named(name);
+    return text === null ? undefined : args.duration(text, `${name}=`);
+  };
+  const timeouts = args.namedSpan("timeouts");
+  const { tickMs } = sim.plan.timing;
+  const settings = changeInTicks({
+    roundTripMs: duration("round-trip"),
+    heartbeatMs: duration("heartbeat"),
+    electionMs: timeouts ? [timeouts.min, timeouts.max] : undefined,
+    lossPerMille: args.namedPerMille("loss") ?? undefined,
+  }, tickMs);
+  args.end();
+  if (Object.keys(settings).length === 0) args.fail("expected at least one setting");
+  const invalid = invalidTiming(settings, tickMs);
+  return invalid === null ? settings : args.fail(invalid.text);
 }
 
 function linkSettings(args: Arguments): Partial<LinkSettings> {

@@ -209,7 +209,9 @@ export class TimingOracle {
     const isAboutIt = (one: Sent) => isFromLeader(one) !== isReply;
     const waits = isReply
       ? wire.stepDowns.filter(({ term }) => terms.includes(term))
-        .filter(({ member }) => waitedMs === 6 * wire.run.sim.tickEveryMs(member))
+        .filter(({ member }) =>
+          waitedMs === wire.run.sim.timing.timers.electionTicks * wire.run.sim.tickEveryMs(member)
+        )
       : wire.restarts.filter(({ member, atMs }) =>
         wire.restarts.findLast((one) => one.member === member && one.atMs < atMs)?.atMs === atMs - waitedMs
       );

@@ -24,14 +24,23 @@ const CLAIMS = [
 Deno.test("in random runs, each stated duration, cause and vote dot agrees with the messages and timers", () => {
   const checked = new Set<string>();
 
-  for (let seed = 1; seed <= SEED_COUNT; seed++) checkRun(seed, checked);
+  for (let seed = 1; seed <= SEED_COUNT; seed++) checkRun(seed, checked, TROUBLES);
 
   assert.deepEqual(CLAIMS.filter((claim) => !checked.has(claim)), [], "claims that no run made");
 });
 
-function checkRun(seed: number, checked: Set<string>): void {
+Deno.test("so do they after a change of the whole cluster's timing", () => {
+  const checked = new Set<string>();
+
+  for (let seed = 1; seed <= SEED_COUNT / 2; seed++) checkRun(seed, checked, TIMING_CHANGES);
+
+  const causes = ["votes late", "votes lost", "votes together", "heartbeats late", "heartbeats lost"];
+  assert.deepEqual(causes.filter((claim) => !checked.has(claim)), [], "claims that no run made");
+});
+
+function checkRun(seed: number, checked: Set<string>, troubles: readonly ((scene: Scene) => void)[]): void {
   const prng = new Prng(seed), wire = new Wire(), oracle = new TimingOracle(wire, checked);
-  const trouble = TROUBLES[seed % TROUBLES.length]!;
+  const trouble = troubles[seed % troubles.length]!;
   const plan = { seed, size: prng.pick([3, 3, 4, 5, 5, 7]), rules: prng.pick(["etcd", "textbook"] as const) };
   const broken = trouble === equalTimeouts ? { broken: "randomTimeouts", rules: "textbook" } as const : {};
   const { run, builder } = new AccountedRun({ ...plan, ...broken, behaviour: BEHAVIOUR }, wire.listener);
@@ -85,6 +94,17 @@ interface Scene {
   act(actions: readonly ClusterAction[]): void;
   pass(ms: number): void;
 }
+
+const TIMING_CHANGES = [
+  (prng: Prng) => ({ roundTripMs: prng.pick([200, 400, 800]) }),
+  (prng: Prng) => ({ lossPerMille: prng.pick([400, 600]) }),
+  (prng: Prng) => ({ heartbeatTicks: prng.pick([8, 12, 30]) }),
+  (prng: Prng) => ({ electionTicks: prng.pick([[6, 6], [9, 9]]) }),
+  (prng: Prng) => ({ electionTicks: prng.pick([[1, 2], [2, 30]]), heartbeatTicks: prng.pick([2, 4]) }),
+].map((draw) => ({ prng, act, pass }: Scene) => {
+  act([{ kind: "timing", settings: draw(prng) }]);
+  pass(prng.below(100));
+});
 
 function links(
   { run: { sim }, act }: Scene,
