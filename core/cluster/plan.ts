@@ -55,12 +55,6 @@ export function timingOfPlan({ profile, limits }: Pick<ClusterPlan, "profile" | 
   return limits?.electionTicks === undefined ? usual : { ...usual, electionTicks: limits.electionTicks };
 }
 
-/** Whether a cluster's timers are those of its profile, and random. */
-export function hasPresetTimers(plan: Pick<ClusterPlan, "profile" | "limits" | "broken">): boolean {
-  const isUsual = timingOfPlan(plan).electionTicks === TIMING[plan.profile].electionTicks;
-  return isUsual && plan.broken !== "randomTimeouts";
-}
-
 /**
  * The delay of a message, both bounds included. Teaching: 12 ± 3 virtual ms, which takes a real second at a
  * speed of 1/80.

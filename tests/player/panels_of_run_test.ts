@@ -24,11 +24,11 @@ pageTest(
 
     await proposeSize(page, 3);
     await question.filter({ hasText: "new one of 3?" }).waitFor();
-    await page.getByRole("combobox", { name: "Rules" }).selectOption("textbook teaching");
+    await page.getByRole("combobox", { name: "Rules" }).selectOption("textbook");
 
     await question.filter({ hasText: "new one of 3?" }).getByRole("button", { name: "Start over" }).click();
     await page.waitForFunction(() => flotilla.run().kind === "live" && flotilla.members().length === 3);
-    assert.equal(await page.getByRole("combobox", { name: "Rules" }).inputValue(), "textbook teaching");
+    assert.equal(await page.getByRole("combobox", { name: "Rules" }).inputValue(), "textbook");
   },
 );
 

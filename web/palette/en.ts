@@ -68,6 +68,7 @@ export const paletteEn = {
   spread: "Stagger the election timers",
   bringBack: "Bring all members back",
   pace: "Automatic speed",
+  timing: "Timing: set the heartbeat interval, election timeout, round trip and packet loss",
   realTime: "Real time: as fast as etcd",
   keys: "↑ ↓ choose · Enter runs · Esc closes",
 };

@@ -1,6 +1,7 @@
 // Builds the command palette's entries: actions, views and settings. Each can be found by its name in
 // both languages.
 
+import { hashOf } from "../addresses/place.ts";
 import { DRAWERS } from "../watch/state/panels.svelte.ts";
 import { siteViewFor } from "../watch/drawings/sites/site_view.svelte.ts";
 import type { Session } from "../watch/state/session.ts";
@@ -136,6 +137,7 @@ function settings(session: Session, words: PaletteStrings, other: PaletteStrings
         () => session.proposal.propose({ profile }),
       )
     ),
+    setting("timing", words.timing, other.timing, () => openTiming(session)),
     ...STOP_NAMES.map((stop) =>
       setting(
         `stop ${stop}`,
@@ -147,4 +149,11 @@ function settings(session: Session, words: PaletteStrings, other: PaletteStrings
     setting("pace", words.pace, other.pace, () => session.player.setSpeed("auto"), "0"),
     setting("real time", words.realTime, other.realTime, () => session.player.setSpeed(1)),
   ];
+}
+
+/** Other pages, and clusters that keep their own timers, lead to the visitor's own. */
+function openTiming({ page: { router }, display, panels }: Session): void {
+  const isInWatch = ["playground", "run"].includes(router.place.pageName);
+  if (isInWatch && display.canSetTiming) panels.showTiming();
+  else router.scope.go(hashOf("playground", undefined, ["timing"]));
 }

@@ -65,6 +65,7 @@ export const paletteZh: PaletteStrings = {
   spread: "错开计时器",
   bringBack: "恢复所有成员",
   pace: "自动速度",
+  timing: "时间参数：设置心跳间隔、选举超时、往返时延和丢包率",
   realTime: "真实速度：和 etcd 一样快",
   keys: "↑ ↓ 选择 · Enter 执行 · Esc 关闭",
 };

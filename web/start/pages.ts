@@ -23,7 +23,8 @@ export async function loadPage(place: Place, session: Session): Promise<LoadedPa
       component: Playground,
       enter: ({ signal }) => {
         session.stageLock.showOwn(signal);
-        if (path.length > 0) session.page.reportUnknown(path);
+        if (path.join() === "timing") session.panels.showTiming();
+        else if (path.length > 0) session.page.reportUnknown(path);
       },
     };
   }

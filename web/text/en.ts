@@ -110,12 +110,6 @@ export const en = {
     },
     /** The two clocks that a cluster can be built with. */
     clocks: { teaching: "short timeouts", etcd: "etcd’s timeouts" },
-    clocksTitle: (heartbeatMs: number, timeouts: string) =>
-      `Heartbeat every ${heartbeatMs} ms, election timeout ${timeouts}`,
-    clocksNote: { teaching: ": easy to watch", etcd: ", as in etcd" },
-    timeouts: (range: readonly number[], isSeconds: boolean) =>
-      `${range.join(" to ")} ${isSeconds ? "s" : "ms"}`,
-    ownClock: (timeouts: string) => `${timeouts} timeouts`,
     rulesAsk: (rules: string) => `Start a new cluster (${rules})?`,
     startOver: "Start over",
     keep: "Keep this one",

@@ -26,7 +26,7 @@ pageTest(
     await page.evaluate(() => flotilla.speed(1));
     await page.evaluate(() => flotilla.startOver({ rules: "textbook" }));
 
-    await page.getByRole("combobox", { name: "Rules" }).selectOption("etcd teaching");
+    await page.getByRole("combobox", { name: "Rules" }).selectOption("etcd");
     const question = page.getByRole("alertdialog").filter({ hasText: "Your own cluster is kept" });
     await question.getByRole("button", { name: "Start over" }).click();
     await page.locator("[data-role=leader]").first().waitFor();

@@ -74,7 +74,7 @@ pageTest(
   },
 );
 
-pageTest("the rules and the flags give a cluster's own timeout", "blank", async ({ page, url }) => {
+pageTest("Timing and the flags give a cluster's own timeout", "blank", async ({ page, url }) => {
   const plan = {
     size: 3,
     seed: 1,
@@ -93,8 +93,7 @@ pageTest("the rules and the flags give a cluster's own timeout", "blank", async 
   await inspectorOf(page).getByRole("tab", { name: "Flags" }).click();
 
   await expect(inspectorOf(page)).toHaveText(/--election-timeout\s*5000/);
-  const rules = page.getByRole("combobox", { name: "Rules" });
-  assert.match(await rules.evaluate((one) => one.closest("label")!.title), /election timeout 5 to 10 s\.$/);
-  await rules.selectOption("etcd etcd");
-  await page.getByText(/^Start a new cluster/).waitFor();
+  await press(page, "Timing");
+  await page.getByText("--heartbeat-interval=100 --election-timeout=5000").waitFor();
+  assert.equal(await page.getByRole("textbox", { name: "Longest election timeout" }).inputValue(), "9900");
 });

@@ -66,6 +66,19 @@ export async function recordWatch(browser: Browser, url: string): Promise<void> 
   await save("watch", page);
 }
 
+export async function recordTiming(browser: Browser, url: string): Promise<void> {
+  const page = await newPage(browser, 800);
+  await page.goto(`${url}#/run?s=1&n=5`);
+  await page.locator("[data-tool=timing]").click();
+  for (const roundTripMs of [24, 100]) {
+    await page.evaluate((change) => flotilla.timing(change), { roundTripMs });
+    await page.getByRole("button", { name: "Crash the leader 100 times" }).click();
+    await page.locator("[data-experiment=latest]", { hasText: /^A new leader/ }).waitFor();
+  }
+  await page.mouse.move(0, 0);
+  await save("timing", page.locator("[data-timing]"));
+}
+
 function numberParts(parts): void {
   parts.forEach(([selector, across, down], index) => {
     const { x, y, width, height } = document.querySelector(selector).getBoundingClientRect();

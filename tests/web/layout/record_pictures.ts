@@ -13,7 +13,14 @@ import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { buildSite, serveFolder } from "../../support/browser.ts";
 import { CHROMIUM_FLAGS, TEST_BROWSER } from "../../support/chromium.ts";
 import { indexedPng, type Shot } from "../../support/indexed_png.ts";
-import { recordLesson, recordLiveView, recordTable, recordTerminal, recordWatch } from "./guide_pictures.ts";
+import {
+  recordLesson,
+  recordLiveView,
+  recordTable,
+  recordTerminal,
+  recordTiming,
+  recordWatch,
+} from "./guide_pictures.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -24,6 +31,7 @@ const MANUAL = {
   readme: recordReadme,
   table: recordTable,
   watch: recordWatch,
+  timing: recordTiming,
   lesson: recordLesson,
   terminal: recordTerminal,
   live: recordLiveView,

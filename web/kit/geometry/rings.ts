@@ -10,6 +10,7 @@ export interface TimerReading {
   /** The randomly drawn timeout: the timer fires after this many ticks. */
   readonly deadlineTicks: number;
   readonly electionTicks: number;
+  readonly electionTicksMax?: number;
 }
 
 /** What the rings around a member show. */
@@ -24,18 +25,22 @@ export interface RingReading {
 }
 
 /**
- * The remaining time of a timer as a share of two election timeouts, which is the longest possible draw.
+ * The remaining time of a timer as a share of a whole turn, which has room for the longest possible draw.
  * Different draws start at different angles and all end at the same one.
  * @param ticksSince ticks of the member's own time since the reading.
  */
 export function timerRemaining(reading: TimerReading, ticksSince: number): number {
   const left = reading.deadlineTicks - reading.elapsedTicks - ticksSince;
-  return clampShare(left / (2 * reading.electionTicks));
+  return clampShare(left / turnTicks(reading));
 }
 
 /** The hand's starting place for the drawn timeout: the notch on the ring. */
 export function timerDrawn(reading: TimerReading): number {
-  return clampShare(reading.deadlineTicks / (2 * reading.electionTicks));
+  return clampShare(reading.deadlineTicks / turnTicks(reading));
+}
+
+function turnTicks({ electionTicks, electionTicksMax = 0 }: TimerReading): number {
+  return Math.max(2 * electionTicks, electionTicksMax + 1);
 }
 
 /** The arc of the remaining time. Its hand runs clockwise, and the timer fires at 12 o'clock. */

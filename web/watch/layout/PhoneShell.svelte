@@ -43,6 +43,7 @@ const {
   Headline,
   OtherRuns,
   LazyPanel,
+  LazyTiming,
   LegendButton,
   LogCard,
   LogMatrix,
@@ -71,6 +72,7 @@ $effect(() => {
 let memberPanel: "raft" | "disk" | "flags" = $state("raft");
 
 const isWatching = $derived(tab === "stage" && !first);
+const hasTiming = $derived(isWatching && panels.timingOpen && display.canSetTiming && !stories.current);
 const hasSites = $derived(siteViewFor(display.topology) !== null);
 const isCrowded = $derived(display.members.length > 3 || hasSites);
 const betweenBrowserBars = new MediaQuery("(min-height: 620px) and (max-height: 819.9px)");
@@ -104,6 +106,7 @@ const primary = $derived.by(() => {
   class:lesson={tab === "lesson"}
   class:first
   class:watching={isWatching}
+  class:timed={hasTiming}
   class:crowded={isCrowded}
   class:short={isShort}>
   <header class="top-bar hstack gap-8">
@@ -234,6 +237,7 @@ const primary = $derived.by(() => {
       <LazyPanel name="keys" {member} />
     {/if}
   </main>
+  {#if hasTiming}<LazyTiming />{/if}
   <Notice isDocked />
   <footer
     class="columns middle bottom-bar"
@@ -326,6 +330,15 @@ const primary = $derived.by(() => {
 }
 .half {
   grid-area: half;
+}
+/* A sheet under the headline, in the place of the stage and its buttons. */
+.phone > :global(.timing-panel) {
+  grid-area: stage / 1 / half / 2;
+  border-width: 1px 0 0;
+  border-radius: var(--r-lg) var(--r-lg) 0 0;
+}
+.timed > :global(:is(.stage, .corner, .half)) {
+  display: none;
 }
 .phone > :global(.notice) {
   grid-area: notice;
@@ -488,6 +501,13 @@ footer > :global(.transport) {
   }
   .phone .half {
     overflow: auto;
+  }
+  .phone > :global(.timing-panel) {
+    grid-area: stage;
+    border-radius: 0;
+  }
+  .phone.timed .half {
+    display: flex;
   }
   /* The time bar stretches the rows beside it, even if they are empty. */
   .phone:not(:has(> :global(.notice))) .half {

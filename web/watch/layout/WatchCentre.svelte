@@ -19,14 +19,17 @@ const LARGE_HEADLINE_WIDTH_MIN = 900;
 const LABELLED_HEIGHT_MIN = 440;
 /** Below this, as on a phone in landscape, a stacked stage would push the buttons out of view. */
 const STACKED_HEIGHT_MIN = 340;
+const TIMING_HEIGHT = 420;
 
 const page = getPage();
 const { display, panels, stories } = getSession();
-const { ActionBar, Headline, LegendButton, LogMatrix } = $derived(afterIntro.parts);
+const { ActionBar, Headline, LazyTiming, LegendButton, LogMatrix } = $derived(afterIntro.parts);
 const allControls = $derived(page.settings.allControls && !source);
+const hasTiming = $derived(panels.timingOpen && display.canSetTiming && !stories.current);
 let width = $state(0);
 let height = $state(0);
 const isLow = $derived(height < LABELLED_HEIGHT_MIN);
+const isTall = $derived(height >= STACKED_HEIGHT_MIN + TIMING_HEIGHT);
 const isNarrow = $derived(width < SIDE_BY_SIDE_WIDTH_MIN);
 const hasDrawer = $derived(panels.drawers.length > 0);
 const isFlat = $derived(!isIntro && !hasDrawer && isNarrow && height > 0 && height < STACKED_HEIGHT_MIN);
@@ -45,8 +48,11 @@ const form = $derived.by((): StageForm => {
   class:small={isLow || width < LARGE_HEADLINE_WIDTH_MIN}
   class:flat={isFlat}
   class:low={isLow}
+  class:timed={hasTiming && !isTall}
   class:sited={siteViewFor(display.topology) !== null}
-  style:--log-height="{Math.max(196, 90 + display.members.length * 23)}px"
+  style:--log-height="{hasTiming && isTall
+    ? TIMING_HEIGHT
+    : Math.max(196, 90 + display.members.length * 23)}px"
   bind:offsetWidth={width}
   bind:offsetHeight={height}>
   {#if !isIntro && !stories.current}<div class="state">
@@ -54,7 +60,7 @@ const form = $derived.by((): StageForm => {
     </div>{/if}
   {#if !isIntro}<div class="legend-button"><LegendButton /></div>{/if}
   <Boundary>
-    <Stage {form} hasLog={!isIntro}>
+    <Stage {form} hasLog={!isIntro && !hasTiming}>
       {#snippet children(layout, box)}
         {#if isIntro}<FirstRun {layout} width={box.width} height={box.height} />
         {/if}
@@ -68,7 +74,7 @@ const form = $derived.by((): StageForm => {
   {#if !isIntro}
     {#if !stories.current && !display.isOnlyWatched}<Boundary><ActionBar /></Boundary>{/if}
     <Boundary>
-      <LogMatrix showsCounts={allControls && form !== "strip"} />
+      {#if hasTiming}<LazyTiming />{:else}<LogMatrix showsCounts={allControls && form !== "strip"} />{/if}
     </Boundary>
   {/if}
 </div>
@@ -149,6 +155,20 @@ const form = $derived.by((): StageForm => {
 .centre > :global(.matrix) {
   grid-area: log;
   margin: 0 var(--s-6);
+}
+.centre > :global(.timing-panel) {
+  grid-area: log;
+  margin: 0 var(--s-12) var(--s-4);
+}
+/* Unless the window is tall, the panel would be out of sight under the stage. */
+.stacked.timed {
+  grid-template:
+    "state state" auto "stage log" minmax(150px, 1fr) "actions actions" auto / minmax(0, 1fr)
+    340px;
+}
+.flat.timed {
+  grid-template-areas: "log state" "log actions" "stage stage" "legend legend";
+  grid-template-rows: 120px calc(100% - 120px) 240px auto;
 }
 .centre > :global(.actions) {
   grid-area: actions;

@@ -11,6 +11,7 @@ import EventTrack from "../parts/playback/EventTrack.svelte";
 import Headline from "../parts/headline/Headline.svelte";
 import OtherRuns from "../parts/share/OtherRuns.svelte";
 import LazyPanel from "../parts/inspector/LazyPanel.svelte";
+import LazyTiming from "./LazyTiming.svelte";
 import LogMatrix from "../parts/log/LogMatrix.svelte";
 import MemberStepper from "../parts/actions/MemberStepper.svelte";
 import Narration from "./Narration.svelte";
@@ -38,6 +39,7 @@ export default {
   Headline,
   OtherRuns,
   LazyPanel,
+  LazyTiming,
   LegendButton,
   LogCard,
   LogMatrix,

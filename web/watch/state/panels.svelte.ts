@@ -38,6 +38,7 @@ export class Panels {
   /** The message with an open popover, and the popover's place in CSS pixels of the window. */
   message: { readonly messageId: string; readonly x: number; readonly y: number } | null = $state.raw(null);
   helpOpen = $state(false);
+  timingOpen = $state(false);
   tool: "select" | "knife" = $state("select");
 
   readonly #selection: Readonly<Selection>;
@@ -123,6 +124,16 @@ export class Panels {
     this.drawers = [];
   }
 
+  showTiming(): void {
+    this.#firstRun.leave();
+    this.phoneTab = "stage";
+    this.timingOpen = true;
+  }
+
+  closeTiming(): void {
+    this.timingOpen = false;
+  }
+
   pickTool(tool: Panels["tool"]): void {
     this.tool = tool;
   }
@@ -176,6 +187,7 @@ export class Panels {
 
   reset(): void {
     this.closePopovers();
+    this.closeTiming();
     this.showAccount();
     this.tool = "select";
   }

@@ -19,6 +19,8 @@ export const watchEn = {
   resume: (name: string) => `Resume ${name}`,
   bringAllBack: "Bring all back",
   partition: "Partition",
+  timing: "Timing",
+  timingChanged: "Timing (changed)",
   heal: "Heal the network",
   undo: "Undo",
   undoTitle: (action: string) => `Undo (U): ${action}`,

@@ -19,6 +19,8 @@ export const watchZh: typeof watchEn = {
   resume: (name) => `恢复 ${name}`,
   bringAllBack: "恢复所有成员",
   partition: "网络分区",
+  timing: "时间参数",
+  timingChanged: "时间参数（已更改）",
   heal: "恢复网络",
   undo: "撤销",
   undoTitle: (action) => `撤销（U）：${action}`,

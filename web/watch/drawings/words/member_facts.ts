@@ -7,6 +7,7 @@ import { drawnRole, isRemoved, leaderProblem, memberNameOf, outsiders } from "#c
 import type { VoteReason } from "#core/member/raft/reasons.ts";
 import type { Strings } from "#web/text/en.ts";
 import { roleWordOf } from "#web/watch/text/role_word.ts";
+import { timerRemaining } from "#web/kit/geometry/rings.ts";
 import type { MemberFacts, Wordings } from "./word.ts";
 
 export function roleOf(
@@ -68,6 +69,5 @@ export function notesOf(frame: ClusterFrame, member: HostedMember, { notes }: St
 
 export function isAboutToTimeOut({ view, state, report }: HostedMember): boolean {
   if (state !== "running" || view?.role !== "follower" || report !== undefined) return false;
-  const { deadlineTicks, elapsedTicks, electionTicks } = view.timer;
-  return (deadlineTicks - elapsedTicks) / (2 * electionTicks) < 0.09;
+  return timerRemaining(view.timer, 0) < 0.09;
 }

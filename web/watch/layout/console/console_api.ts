@@ -4,6 +4,7 @@
 import type { NamedQuestion } from "#core/teaching/what_if/named_question.ts";
 import type { ConsoleAnswer } from "#web/watch/state/questions/questions.svelte.ts";
 import type { DelayAction, MemberAction } from "#core/cluster/actions/action_rows.ts";
+import type { TimingInMs } from "#core/cluster/actions/timing_changes.ts";
 import type { KeyAnswer } from "#workers/browser/cluster.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { LinkQuality } from "#core/cluster/network/links.ts";
@@ -53,6 +54,8 @@ export interface FlotillaConsole extends MemberFunctions {
    * Sets how the link treats messages, in both directions. Qualities left out are those of a healthy link.
    */
   link(a: string, b: string, quality?: Partial<LinkQuality>): Promise<void>;
+  /** Sets the whole cluster's timers and network, and returns them. What `change` leaves out stays as it is. */
+  timing(change?: Partial<TimingInMs>): Promise<TimingInMs>;
   /** Heals every link. */
   heal(): Promise<void>;
   /** The leader transfers its leadership to this member. */

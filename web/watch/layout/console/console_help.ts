@@ -15,6 +15,7 @@ ${
   flotilla.link("infra1", "infra2", { delayMs: 100, lossPerMille: 300 })    omit the options to reset
   flotilla.cuts()                 lists the blocked links
   flotilla.mend("infra1", "infra2");  flotilla.heal()
+  await flotilla.timing({ roundTripMs: 100, heartbeatMs: 60, electionMs: [180, 330], lossPerMille: 50 })
   flotilla.transfer("infra2")     transfers leadership
   flotilla.addMember()            adds a voter with an empty disk; addMember(true) adds a learner
   await flotilla.put("x", "7")    also put("x", "7", "infra3"): through infra3

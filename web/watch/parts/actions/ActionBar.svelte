@@ -25,9 +25,10 @@ const down = $derived.by(
   ),
 );
 let width = $state(0);
-const isCompact = $derived(width < 790);
-const hasTwoRows = $derived(page.phone || width < 550);
+const isCompact = $derived(width < 890);
+const hasTwoRows = $derived(page.phone || width < 620);
 const undoable = $derived(operator.undoableIn(display.moment.lane));
+const isTimingChanged = $derived(display.frame.timing !== undefined);
 const hasLeader = $derived(display.leader !== null);
 const nextValue = $derived(clients.own.nextValue(display.frame));
 
@@ -69,6 +70,7 @@ const crashLabel = $derived.by(() => {
     class="buttons"
     class:compact={isCompact && !hasTwoRows}
     class:two-rows={hasTwoRows}
+    class:tight={width < 350}
     class:real={isReal}>
     <span class="write">
       <button type="button" class="btn" data-tool="write" onclick={() => page.act(clients.own.writeNext())}>
@@ -101,6 +103,20 @@ const crashLabel = $derived.by(() => {
         {text.partition}<Icon name="down" size={14} />
       </button>
     </span>
+    {#if display.canSetTiming}
+      <span class="timing">
+        <button
+          type="button"
+          class="btn relative"
+          data-tool="timing"
+          class:changed={isTimingChanged}
+          aria-label={isTimingChanged ? text.timingChanged : text.timing}
+          aria-expanded={panels.timingOpen}
+          onclick={() => (panels.timingOpen ? panels.closeTiming() : panels.showTiming())}>
+          {text.timing}
+        </button>
+      </span>
+    {/if}
     <span class="heal">
       <button
         type="button"
@@ -110,7 +126,7 @@ const crashLabel = $derived.by(() => {
         aria-disabled={!isBroken}
         aria-label={text.heal}
         onclick={() => isBroken && page.act(operator.act({ kind: "heal" }))}>
-        {isCompact ? page.text.stage.heal : text.heal}
+        {width < 790 ? page.text.stage.heal : text.heal}
       </button>
     </span>
     {#if !isReal}
@@ -169,6 +185,17 @@ span {
 .arrow.primary {
   margin-left: 1px;
 }
+[aria-expanded="true"] {
+  border-color: var(--accent);
+  background: var(--accent-wash);
+}
+.changed::after {
+  content: "";
+  position: absolute;
+  inset: var(--s-4) var(--s-4) auto auto;
+  border: 3.5px solid var(--accent);
+  border-radius: 50%;
+}
 .compact {
   gap: var(--s-4);
 }
@@ -205,6 +232,34 @@ span {
 }
 .two-rows .btn:not(.arrow) {
   padding: 0 var(--s-4);
+}
+/* With Timing, the first row has four buttons and the second three, so they share no columns. */
+.two-rows:has(.timing) {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 3px var(--s-4);
+}
+.two-rows:has(.timing)::after {
+  content: "";
+  flex-basis: 100%;
+}
+.two-rows span {
+  flex: var(--share, 16) 1 0;
+}
+.two-rows :is(.write, .crash) {
+  --share: 36;
+}
+.two-rows :is(.read, .partition) {
+  --share: 26;
+}
+.two-rows:has(.timing) :is(.crash, .partition, .heal) {
+  order: 1;
+}
+.tight .btn {
+  font-size: var(--t-sm);
+}
+.tight .arrow {
+  width: 30px;
 }
 @media (max-width: 799.9px) {
   .btn {

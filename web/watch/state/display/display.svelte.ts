@@ -56,6 +56,8 @@ export class Display {
   readonly isReal = $derived.by(() => this.frame.reported !== undefined);
   /** It also takes no actions. */
   readonly isOnlyWatched = $derived.by(() => this.isReal && !this.frame.reported!.actions);
+  /** Real members and students' code keep their own timers. */
+  readonly canSetTiming = $derived.by(() => !this.isReal && this.frame.plan.learner === undefined);
   readonly members = $derived.by(() => this.frame.members);
   readonly leader = $derived.by(() => leaderOf(this.frame));
   readonly connectivity = $derived.by(() => this.topology.connectivity);

@@ -1,7 +1,7 @@
 // A new cluster that waits for confirmation, because it would replace the one on the stage.
 
 import { currentMembers } from "#core/cluster/frame/reading.ts";
-import { changedPlan, type ClusterPlan, hasPresetTimers } from "#core/cluster/plan.ts";
+import { changedPlan, type ClusterPlan } from "#core/cluster/plan.ts";
 import type { FirstRun } from "../first_run.svelte.ts";
 import type { Player } from "../player/player.svelte.ts";
 
@@ -25,10 +25,7 @@ export class Proposal {
     // Members may have been added since the cluster began.
     const own = size === frame.plan.size ? frame.plan : changedPlan(frame.plan, { size });
     const plan = changedPlan(this.pending?.plan ?? own, change);
-    // A new cluster has a preset's timers.
-    const changesTimers = plan.profile !== own.profile ||
-      (change.profile !== undefined && !hasPresetTimers(own));
-    const isOther = plan.size !== own.size || plan.rules !== own.rules || changesTimers;
+    const isOther = plan.size !== own.size || plan.rules !== own.rules || plan.profile !== own.profile;
     this.pending = isOther ? { plan, why } : null;
   }
 

@@ -7,6 +7,7 @@ import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
 import { isCut, linkState } from "#core/cluster/network/links.ts";
 import { answersTo, quorumIn } from "#core/cluster/frame/quorum.ts";
 import { isUp, leaderOf, tickMsOf, timingOf, workingLeader } from "#core/cluster/frame/reading.ts";
+import { plannedTiming } from "#core/cluster/timing.ts";
 import { lastBootstrapIndex } from "#core/member/view/setup.ts";
 import { OPENING_SCALE, SETTLED_SCALE } from "#workers/browser/live/auto_speed.ts";
 
@@ -19,6 +20,7 @@ const ROUND_SPEED_UP_MAX = 3;
 /** The first election takes about three seconds, and the entries that follow it about one. */
 const FIRST_ELECTION_SPEED_UP = 2;
 const SETUP_SCALE = 1 / 10;
+const TIMEOUT_REAL_MS_MIN = 2000;
 /** Smaller changes of speed than this share are not made. */
 const CHANGE_SHARE_MIN = 0.25;
 /** Real seconds from which on the page explains a wait in words. With "auto" no wait takes that long. */
@@ -38,9 +40,18 @@ export interface Wait {
   readonly leftMs: number;
 }
 
-/** The speed of each profile while there is something to see: a message takes about a second to arrive. */
+/**
+ * The speed while there is something to see: a message takes about a second to arrive. A slower network or heartbeat
+ * plays that much faster, as long as the eye can follow an election timer.
+ */
 export function calmScale(frame: ClusterFrame): number {
-  return SETTLED_SCALE[frame.plan.profile];
+  const usual = SETTLED_SCALE[frame.plan.profile];
+  if (frame.timing === undefined) return usual;
+  const planned = plannedTiming({ profile: frame.plan.profile });
+  const { roundTripMs = 0, heartbeatTicks = 0 } = frame.timing;
+  const slowdown = Math.max(roundTripMs / planned.roundTripMs, heartbeatTicks / planned.heartbeatTicks);
+  const { electionTicks, tickMs } = timingOf(frame);
+  return Math.max(usual, Math.min(usual * slowdown, electionTicks * tickMs / TIMEOUT_REAL_MS_MIN, 1));
 }
 
 /**

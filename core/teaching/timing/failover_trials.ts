@@ -1,0 +1,112 @@
+// Measures what a cluster's timing costs, as in Figure 16 of the Raft paper: how long a failover takes, and how
+// many elections happen without any. Each trial has a new cluster of its own.
+
+import type { MemberId } from "../../base/ids.ts";
+import { Prng } from "../../base/prng.ts";
+import { Failure } from "../../base/reason.ts";
+import type { SimObserver } from "../../cluster/sim/sim_observer.ts";
+import type { SimSettings } from "../../cluster/sim/sim_settings.ts";
+import { Simulator } from "../../cluster/sim/simulator.ts";
+import { longestRoundTripMs } from "../../cluster/sites/sites.ts";
+import { clusterTimingOf, type TimingChange } from "../../cluster/timing.ts";
+
+export interface TrialSetup {
+  readonly settings: SimSettings;
+  readonly change?: TimingChange | undefined;
+}
+
+/** From the crash until another member has won an election; null if none has within the limit. */
+export type Failover = { readonly ms: number; readonly termCount: number } | null;
+
+export interface QuietMinute {
+  /** The terms that began. */
+  readonly electionCount: number;
+  readonly leaderlessMs: number;
+}
+
+/** A trial gives up after this many of the longest timeouts. So its work is bounded, whatever their length. */
+const LIMIT_TIMEOUTS = 30;
+/** A new leader has reached all followers by then, and its heartbeats arrive at their usual pace. */
+const SETTLING_ROUND_TRIPS = 4;
+const MINUTE_MS = 60_000;
+
+/** How long a trial waits for a leader, in whole seconds. */
+export function failoverLimitMs({ settings, change }: TrialSetup): number {
+  const [, longestTicks] = change?.electionTicks ?? clusterTimingOf(settings).electionTicks;
+  return 1000 * Math.ceil(LIMIT_TIMEOUTS * longestTicks * settings.timing.tickMs / 1000);
+}
+
+/** Crashes the leader of a new cluster, at a random moment between two heartbeats. */
+export function crashLeader(setup: TrialSetup, seed: number): Failover {
+  const trial = new Trial(setup, seed);
+  const { sim } = trial;
+  if (!trial.settle()) return null;
+  sim.runFor(new Prng(seed).fork().below(trial.heartbeatMs));
+
+  // Where leaders do not last, the latest may have stepped down by now.
+  const { member, term } = trial.latestLeader!;
+  sim.act({ kind: "crash", member });
+  const crashedAtMs = sim.nowMs;
+  if (!sim.runUntil(() => trial.latestLeader!.term > term, failoverLimitMs(setup))) return null;
+  return { ms: sim.nowMs - crashedAtMs, termCount: trial.latestLeader!.term - term };
+}
+
+/** Leaves a new cluster alone for a minute, after its first election. */
+export function watchQuietMinute(setup: TrialSetup, seed: number): QuietMinute {
+  const trial = new Trial(setup, seed);
+  const { sim } = trial;
+  const { tickMs } = setup.settings.timing;
+  trial.settle();
+
+  const firstTerm = trial.highestTerm;
+  let leaderlessMs = 0;
+  for (let ms = 0; ms < MINUTE_MS; ms += tickMs) {
+    sim.runFor(tickMs);
+    if (sim.leader() === null) leaderlessMs += tickMs;
+  }
+  return { electionCount: trial.highestTerm - firstTerm, leaderlessMs };
+}
+
+class Trial implements SimObserver {
+  readonly sim: Simulator;
+  /** The winner of the highest term that has had one. */
+  latestLeader: { readonly member: MemberId; readonly term: number } | null = null;
+  highestTerm = 0;
+  readonly #setup: TrialSetup;
+
+  constructor(setup: TrialSetup, seed: number) {
+    this.#setup = setup;
+    this.sim = new Simulator({ ...setup.settings, seed }, [this]);
+    const refusal = this.sim.act({ kind: "timing", settings: setup.change ?? {} });
+    if (refusal !== null) throw new Failure(refusal);
+  }
+
+  get heartbeatMs(): number {
+    const { heartbeatTicks, tickMs } = this.sim.timing.timers;
+    return heartbeatTicks * tickMs;
+  }
+
+  readonly onTrace: NonNullable<SimObserver["onTrace"]> = ({ member, event }) => {
+    if (event.kind !== "role") return;
+    this.highestTerm = Math.max(this.highestTerm, event.term);
+    const isNewer = event.term > (this.latestLeader?.term ?? 0);
+    if (event.role === "leader" && isNewer) this.latestLeader = { member, term: event.term };
+  };
+
+  /**
+   * Elects the first leader. One member gets a head start, or else equal timeouts might never elect any.
+   * @returns false if none was elected within the limit.
+   */
+  settle(): boolean {
+    const { sim } = this;
+    const { seed, diskDelayMsMax, layout } = sim.plan;
+    const voters = sim.ids.filter((id) => !sim.member(id).info.isLearner);
+    // A member cannot campaign until its first entries are on its disk.
+    sim.runFor(2 * diskDelayMsMax + 1);
+    sim.act({ kind: "elect", member: voters[seed % voters.length]! });
+    if (!sim.runUntil(() => this.latestLeader !== null, failoverLimitMs(this.#setup))) return false;
+    const roundTripMs = longestRoundTripMs(layout) ?? sim.timing.current.roundTripMs;
+    sim.runFor(this.heartbeatMs + SETTLING_ROUND_TRIPS * (Math.ceil(roundTripMs) + 2 * diskDelayMsMax));
+    return true;
+  }
+}

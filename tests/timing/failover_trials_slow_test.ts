@@ -1,0 +1,66 @@
+// The Timing panel's trials, against results that others have published or that real etcd gave.
+
+import assert from "node:assert/strict";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
+import { settingsOf } from "#core/cluster/sim/sim_settings.ts";
+import { crashLeader, failoverLimitMs, watchQuietMinute } from "#core/teaching/timing/failover_trials.ts";
+
+const clusterOf = (plan: object) =>
+  settingsOf({ size: 3, rules: "etcd", profile: "teaching", seed: 1, behaviour: BEHAVIOUR, ...plan });
+const crashes = (setup: object, length: number) =>
+  Array.from({ length }, (_, at) => crashLeader(setup, at + 1));
+
+// Diego Ongaro, "Consensus: Bridging Theory and Practice" (2014), chapter 9, with timeouts of 100 to 200 ms. The rate
+// depends on the running members and the votes needed, so three of four stand for its three of five.
+const THESIS = [
+  { size: 5, oneWayMs: 10, splitPercent: 5.2 },
+  { size: 5, oneWayMs: 20, splitPercent: 18.1 },
+  { size: 4, oneWayMs: 20, splitPercent: 48.8 },
+];
+
+for (const { size, oneWayMs, splitPercent } of THESIS) {
+  Deno.test(`as in the thesis, ${size - 1} members ${oneWayMs} ms apart split ${splitPercent}% of votes`, () => {
+    const limits = { delayMsMin: oneWayMs, delayMsMax: oneWayMs, diskDelayMsMin: 0, diskDelayMsMax: 0 };
+    const timing = { tickMs: 1, heartbeatTicks: 50, electionTicks: 100, requestTimeoutTicks: 7_000 };
+    const settings = { ...clusterOf({ size, rules: "textbook", limits }), timing };
+
+    const failovers = crashes({ settings }, 500);
+
+    const percent = failovers.filter((one) => one.termCount > 1).length / 5;
+    assert(Math.abs(percent - splitPercent) <= 5, `${percent}%`);
+  });
+}
+
+/** Three members of etcd 3.5.30 with its default timers: see "Failover" in docs/figures.md. */
+const ETCD_MEAN_MS = 1242;
+
+Deno.test("with etcd's timing, the mean failover is within 15% of real etcd's", () => {
+  const failovers = crashes({ settings: clusterOf({ profile: "etcd" }) }, 500);
+
+  const meanMs = failovers.reduce((sum, { ms }) => sum + ms, 0) / failovers.length;
+  assert(Math.abs(meanMs / ETCD_MEAN_MS - 1) <= 0.15, `${meanMs} ms`);
+});
+
+Deno.test("where no leader comes, each trial ends at its limit, and counts", () => {
+  const hopeless = [
+    { settings: clusterOf({}), change: { roundTripMs: 800 } },
+    { settings: clusterOf({ rules: "textbook" }), change: { electionTicks: [6, 6] } },
+    { settings: clusterOf({ size: 2 }) },
+    { settings: clusterOf({ size: 1 }) },
+  ];
+
+  for (const setup of hopeless) assert.deepEqual(crashes(setup, 10), Array(10).fill(null));
+  assert.equal(failoverLimitMs(hopeless[0]), 10_000);
+});
+
+Deno.test("a slow heartbeat shortens the failover, and the quiet minute shows its price", () => {
+  const settings = clusterOf({}), change = { heartbeatTicks: 20 };
+  const totalMs = (setup: object) => crashes(setup, 50).reduce((sum, { ms }) => sum + ms, 0);
+
+  assert(totalMs({ settings, change }) < totalMs({ settings }));
+  assert.deepEqual(watchQuietMinute({ settings }, 1), { electionCount: 0, leaderlessMs: 0 });
+  // No leader outlasts its first heartbeat, and none is deposed before the shortest timeout.
+  const { electionCount, leaderlessMs } = watchQuietMinute({ settings, change }, 1);
+  assert(electionCount > 60_000 / 600 && electionCount < 60_000 / 150, `${electionCount} elections`);
+  assert(leaderlessMs > 0);
+});

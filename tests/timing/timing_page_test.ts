@@ -1,0 +1,266 @@
+/// <reference lib="dom" />
+// The Timing panel, from the default screen of Watch.
+
+import assert from "node:assert/strict";
+import type { Page } from "playwright-core";
+import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
+import { listen } from "../support/announcements.ts";
+import { pageTest } from "../support/in_process.ts";
+import { accountOf, headlineOf } from "../support/page_parts.ts";
+import { assertShown, expect } from "../support/shown.ts";
+import { openWatch, press, says } from "../web/default_screen.ts";
+
+declare const flotilla: FlotillaConsole;
+
+const USUAL = { roundTripMs: 24, heartbeatMs: 60, electionMs: [180, 330], lossPerMille: 0 };
+const panelOf = (page: Page) => page.getByRole("region", { name: "Timing", exact: true });
+const slider = (page: Page, name: string) => page.getByRole("slider", { name, exact: true });
+const field = (page: Page, name: string) => page.getByRole("textbox", { name });
+const timingOn = async (page: Page) =>
+  JSON.parse(JSON.stringify(await page.evaluate(() => flotilla.timing())));
+const experiment = (page: Page, which: string) => page.locator(`[data-experiment=${which}]`);
+const chaptersOn = async (page: Page) => (await accountOf(page).innerText()).match(/You [^\n]+?\./g) ?? [];
+
+async function openTiming(page: Page): Promise<void> {
+  await openWatch(page);
+  await press(page, "Timing");
+  await panelOf(page).waitFor();
+}
+
+async function type(page: Page, name: string, text: string): Promise<void> {
+  await field(page, name).fill(text);
+  await field(page, name).dispatchEvent("change");
+}
+
+async function crashHundredTimes(page: Page, finding: RegExp): Promise<void> {
+  await press(page, "Crash the leader 100 times");
+  await expect(experiment(page, "latest")).toHaveText(finding);
+}
+
+const BREAKAGES = [
+  { dial: "Round trip", ms: 800, headline: /No leader: votes arrive too late/ },
+  { dial: "Heartbeat", ms: 600, headline: /No leader lasts: heartbeats arrive too late/ },
+  {
+    dial: "Longest election timeout",
+    ms: 30,
+    headline: /No leader: the timers run out together/,
+    crashes: true,
+  },
+];
+
+for (const { dial, ms, headline, crashes } of BREAKAGES) {
+  pageTest(
+    `"${dial}" breaks a live cluster, the headline says why, and Undo cures it`,
+    "site",
+    async ({ page }) => {
+      await openTiming(page);
+
+      await slider(page, dial).fill(String(ms));
+      if (crashes) await press(page, "Crash the leader");
+
+      await expect(headlineOf(page)).toHaveText(headline);
+      await page.getByRole("button", { name: "Timing (changed)" }).waitFor();
+      if (crashes) await press(page, "Undo");
+      await press(page, "Undo");
+      await page.getByRole("button", { name: "Timing", exact: true }).waitFor();
+      await expect(headlineOf(page)).toHaveText(/is the leader in term 2/);
+      assert.deepEqual(await timingOn(page), USUAL);
+    },
+  );
+}
+
+pageTest(
+  "steps in a row are one chapter, and a shortcut right after them comes second",
+  "site",
+  async ({ page }) => {
+    await openTiming(page);
+
+    for (const ms of ["30", "40", "50"]) await slider(page, "Round trip").fill(ms);
+    await page.keyboard.press("r");
+    await accountOf(page).getByText(/You crashed/).first().waitFor();
+    for (const _ of [1, 2]) await press(page, "Lose more messages");
+    await accountOf(page).getByText(/You set message loss/).first().waitFor();
+
+    const [first, second, ...rest] = await chaptersOn(page);
+    assert.deepEqual([first, rest.at(-1)], [
+      "You set the round trip to 50 ms.",
+      "You set message loss to 10%.",
+    ]);
+    assert.match(second, /^You crashed/);
+    assert.equal(rest.filter((title) => title.startsWith("You set")).length, 1);
+    await page.evaluate(() => flotilla.pauseClock());
+  },
+);
+
+pageTest("U right after a step takes back that step, and no earlier action", "site", async ({ page }) => {
+  await openTiming(page);
+  await press(page, "Write x=1");
+  await accountOf(page).getByText(/committed/).first().waitFor();
+
+  await slider(page, "Heartbeat").fill("90");
+  await page.keyboard.press("u");
+
+  await page.getByText("Undone: You set the heartbeat interval to 90 ms.").waitFor();
+  assert.deepEqual([await timingOn(page), (await chaptersOn(page)).length], [USUAL, 1]);
+});
+
+pageTest("a typed value is taken, rounded or refused, and the panel says which", "site", async ({ page }) => {
+  await openTiming(page);
+
+  await type(page, "Round trip", "5 s");
+  await panelOf(page).getByText("Type a number from 0 to 4000 ms, not “5 s”.").waitFor();
+  assert.equal(await field(page, "Round trip").inputValue(), "24");
+  assert.equal(await page.getByText("This is a simulated copy.").count(), 0);
+  await type(page, "Heartbeat", "１００");
+  await panelOf(page).getByText("Rounded to 90 ms").waitFor();
+  await type(page, "Shortest election timeout", "1.5s");
+  await accountOf(page).getByText(/You set the election timeout to 1500–1650 ms/).first().waitFor();
+
+  assert.deepEqual(await timingOn(page), { ...USUAL, heartbeatMs: 90, electionMs: [1500, 1650] });
+  assert.equal(await slider(page, "Heartbeat").getAttribute("max"), "2400");
+  await panelOf(page).getByText("etcd has no such range").waitFor();
+});
+
+pageTest(
+  "the dials follow a rewind, and a link has the change",
+  "site",
+  async ({ page, asAnotherVisitor }) => {
+    await openTiming(page);
+    const beforeMs = await page.evaluate(() => Math.floor(flotilla.run().nowMs) - 1);
+    await type(page, "Round trip", "800");
+    await says(page, /votes arrive too late/);
+    await page.evaluate(() => flotilla.pauseClock());
+    await press(page, "Share");
+    const link = await page.getByRole("textbox", { name: /link/i }).first().inputValue();
+    await page.keyboard.press("Escape");
+
+    await page.evaluate((ms) => flotilla.lookAt(ms), beforeMs);
+
+    assert.equal(await field(page, "Round trip").inputValue(), "24");
+    await asAnotherVisitor(async (reader) => {
+      await reader.goto(link);
+      await reader.getByText("The timing has changed: the round trip is 800 ms.").first().waitFor();
+      await reader.evaluate(() => flotilla.lookAt(null));
+      await press(reader, "Timing (changed)");
+      assert.equal(await field(reader, "Round trip").inputValue(), "800");
+    });
+  },
+);
+
+pageTest(
+  "the hundred crashes are no chapter, and are compared with the ones before",
+  "site",
+  async ({ page }) => {
+    await openTiming(page);
+    const heard = await listen(page);
+
+    await crashHundredTimes(
+      page,
+      /^A new leader after 2\d\d ms \(median\)\..*with no crash: 0 elections/s,
+    );
+    assert.deepEqual([await chaptersOn(page), await page.evaluate(() => flotilla.run().kind)], [[], "live"]);
+    await type(page, "Round trip", "800");
+    await expect(experiment(page, "latest")).toHaveText(/^With a round trip of 24 ms: A new leader/);
+    await crashHundredTimes(page, /^100 of 100 had no leader after 10 s.*60\.0 s without a leader/s);
+
+    await expect(experiment(page, "previous")).toHaveText(
+      /^Before, with a round trip of 24 ms: A new leader/,
+    );
+    await expect(experiment(page, "previous").locator("circle")).toHaveCount(100);
+    await expect(experiment(page, "latest").locator("path")).toHaveCount(100);
+    await page.evaluate(() => flotilla.pauseClock());
+    await assertShown(heard, /100 of 100 had no leader after 10 s\. In a minute/);
+    await press(page, "Close Timing");
+    await press(page, "Timing (changed)");
+    await experiment(page, "previous").waitFor();
+  },
+);
+
+pageTest("presets lead back, and etcd's asks for a new cluster", "site", async ({ page }) => {
+  await openTiming(page);
+  await page.evaluate(() => flotilla.timing({ lossPerMille: 50, heartbeatMs: 30 }));
+  await accountOf(page).getByText(/You set the heartbeat interval to 30 ms and message loss to 5%/).first()
+    .waitFor();
+
+  await press(page, "Presets");
+  await press(page, "Back to this cluster’s own values");
+  await page.getByRole("button", { name: "Timing", exact: true }).waitFor();
+  await press(page, "Presets");
+  await press(page, /^etcd’s timeouts/);
+  await press(page, "Start over");
+
+  await panelOf(page).getByText("--heartbeat-interval=100 --election-timeout=1000").waitFor();
+  await expect(headlineOf(page)).toHaveText(/is the leader/);
+});
+
+pageTest(
+  "with sites, the panel shows their longest round trip, and leads to it",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/run?s=1&sites=2+2+1&rtt=A-B=2,A-C=30,B-C=40`);
+    await press(page, "Timing");
+
+    await expect(panelOf(page)).toHaveText(/Longest round trip\s+Set by the sites\s+40 ms/);
+    await crashHundredTimes(page, /A new leader after/);
+    await press(page, "Set by the sites");
+    await page.getByRole("dialog").waitFor();
+    await page.evaluate(() => flotilla.pauseClock());
+  },
+);
+
+pageTest("the console refuses a mistake before it leaves the live cluster", "site", async ({ page }) => {
+  await openWatch(page);
+  const mistakes = [
+    [{ heartbeat: 90 }, /any of roundTripMs, heartbeatMs/],
+    [{ heartbeatMs: 100 }, /a multiple of 30 ms/],
+    [{ electionMs: 300 }, /the shortest and the longest/],
+    [{ roundTripMs: "100" }, /0 to 4000 ms/],
+    [100, /takes an object/],
+  ];
+
+  for (const [change, why] of mistakes) {
+    await assert.rejects(page.evaluate((one) => flotilla.timing(one), change), why);
+  }
+
+  assert.deepEqual([await timingOn(page), await page.evaluate(() => flotilla.run().kind)], [USUAL, "live"]);
+});
+
+for (
+  const [locale, query, title] of [
+    ["en-US", "heartbeat interval", "Timing"],
+    ["en-US", "election timeout", "Timing"],
+    ["zh-CN", "心跳间隔", "时间参数"],
+    ["zh-CN", "选举超时", "时间参数"],
+  ]
+) {
+  pageTest(
+    `the search for "${query}" leads from another page to the panel`,
+    { opens: "blank", locale },
+    async ({ page, url }) => {
+      await page.goto(`${url}#/gallery`);
+      await page.locator("h1").first().waitFor();
+
+      await page.keyboard.press("/");
+      await page.getByRole("combobox").fill(query);
+      await page.getByRole("option", { name: new RegExp(`^${title}`) }).click();
+
+      await page.getByRole("region", { name: title, exact: true }).waitFor();
+      await page.waitForFunction(() => flotilla.leader() !== null);
+    },
+  );
+}
+
+pageTest("on a phone, lesson 2's address opens the panel for a first visitor", {
+  opens: "blank",
+  viewport: { width: 390, height: 844 },
+}, async ({ page, url }) => {
+  const lesson = Deno.readTextFileSync(new URL("../../lessons/02-election/en.md", import.meta.url));
+  await page.goto(url + /\[Timing\]\((.+?)\)/.exec(lesson)![1]);
+  await page.waitForFunction(() => globalThis.flotilla?.leader());
+
+  await crashHundredTimes(page, /A new leader after 2\d\d ms/);
+  await slider(page, "Longest election timeout").fill("180");
+  await crashHundredTimes(page, /A new leader after \d\.\d+ s.*had no leader after 6 s/s);
+
+  await expect(experiment(page, "previous")).toHaveText(/^Before, with timeouts of 180 to 330 ms/);
+});
