@@ -26,7 +26,8 @@ export class ElectionTimers {
     if (note.kind === "gap") return this.#startsMs.clear();
     if (note.kind !== "arrived" || note.what !== "heartbeat") return;
     const isCurrent = note.term >= (this.#cluster.members.get(note.to)?.term ?? 0);
-    if (isCurrent) this.#startsMs.set(note.to, note.atMs);
+    // A note can come after an action that has restarted the timer since.
+    if (isCurrent) this.#startsMs.set(note.to, Math.max(note.atMs, this.#startsMs.get(note.to) ?? 0));
   }
 
   /** Timers that are aligned start again, which no event reports. */

@@ -112,6 +112,8 @@ export class TimingOracle {
   #isOver({ member, term, kind, atMs }: Round): boolean {
     const next = this.#wire.rounds.find((one) => one.member === member && one.atMs > atMs);
     if (kind === "preVote" && next?.kind === "vote" && next.term === term) return false;
+    // A rival's request can end it in its first millisecond.
+    if (this.#wire.run.sim.view(member)?.role === "follower") return true;
     return this.#wire.restarts.some((one) => one.member === member && one.atMs > atMs);
   }
 

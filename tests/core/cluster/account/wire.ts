@@ -64,16 +64,23 @@ export class Wire {
   /** Advances the run by one millisecond, and reads the timers that can have changed. */
   step(): void {
     const { run } = this, nextMs = run.nowMs + 1;
+    const timesMs = new Map<MemberId, number>();
     for (const { atMs, event } of run.sim.planned()) {
       if (atMs <= nextMs && event.kind !== "frame") this.#touched.add(event.member);
+      if (event.kind !== "request" || event.request.kind !== "pinElection" || !event.request.restarts) {
+        continue;
+      }
+      // It is handled in the millisecond that has just ended, and leaves no trace on a timer that is at zero.
+      timesMs.set(event.member, atMs);
+      this.restarts.push({ member: event.member, atMs });
     }
     run.advanceTo(nextMs);
-    for (const member of this.#touched) this.read(member);
+    for (const member of this.#touched) this.read(member, timesMs.get(member));
     this.#touched.clear();
   }
 
-  read(member: MemberId): void {
-    const [before, view, atMs] = [this.#timers.get(member), this.run.sim.view(member), this.run.nowMs];
+  read(member: MemberId, atMs = this.run.nowMs): void {
+    const [before, view] = [this.#timers.get(member), this.run.sim.view(member)];
     if (view === null) return void this.#timers.delete(member);
     const { role, term, votedFor, timer: { elapsedTicks } } = view;
     this.#timers.set(member, { role, term, votedFor, elapsedTicks });
@@ -81,7 +88,15 @@ export class Wire {
     if (hasChanged || elapsedTicks < before.elapsedTicks) this.restarts.push({ member, atMs });
     if (before?.role === "leader" && role !== "leader") {
       this.stepDowns.push({ member, term: before.term, atMs });
+    } else if (before?.role === "candidate" && role !== "leader" && this.#hasJustLed(member, atMs)) {
+      this.stepDowns.push({ member, term: before.term, atMs });
     }
+  }
+
+  /** With very short timeouts, a leader can be elected and deposed between two readings. */
+  #hasJustLed(member: MemberId, atMs: number): boolean {
+    const last = this.sent.findLast((one) => one.from === member && isFromLeader(one));
+    return last?.sentAtMs === atMs;
   }
 
   /** A leader sends its first append at once. */
