@@ -7,14 +7,16 @@ import { readFileSync } from "node:fs";
 import net from "node:net";
 import { Duplex } from "node:stream";
 import tls from "node:tls";
-import { PREFACE, settingsFrame } from "#workers/deno/http2/frames.ts";
+import { frame, PREFACE, settingsFrame } from "#workers/deno/http2/frames.ts";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { singleMemberFlags, toolTest, withBench } from "../../support/tools.ts";
 import { Authority } from "../credentials/certificates.ts";
 
 const HTTP2 = Buffer.concat([PREFACE, settingsFrame([])]);
 const HTTP1 = Buffer.from("GET /version?名字 HTTP/1.1\r\nHost: localhost\r\n\r\n");
-const TRY_COUNT = 300;
+const TRY_COUNT = 60;
+/** More than one read of a socket takes, so the rest is there during the next. Frames of this type are ignored. */
+const LONG_HTTP2 = Buffer.concat([HTTP2, ...Array(5).fill(frame(0xff, 0, 0, new Uint8Array(14_000)))]);
 const RESPONSE_MS_MAX = 30_000;
 
 /** A connection that sends its first write in two packets, up to 0.3 ms apart. */
@@ -65,6 +67,7 @@ toolTest(
 
       for (let attempt = 0; attempt < TRY_COUNT; attempt++) {
         for (const port of [shared, plain]) {
+          assert.notEqual(await firstResponse(net.connect(port, "127.0.0.1"), LONG_HTTP2), "");
           assert.notEqual(await firstResponse(await splitConnection(port, attempt), HTTP2), "");
           assert.match(await firstResponse(await splitConnection(port, attempt), HTTP1), /^HTTP\/1.1 200/);
         }

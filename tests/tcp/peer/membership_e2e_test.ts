@@ -40,6 +40,8 @@ toolTest(
       }
 
       Deno.kill(pid, "SIGSTOP");
+      // It finds this request before its peers' heartbeats.
+      const afterPause = addAndRemove(cluster, paused);
       await eventually("a refusal", async () => await addAndRemove(cluster, asked) === UNHEALTHY || null);
 
       assert.doesNotMatch(
@@ -47,7 +49,6 @@ toolTest(
         /is not reachable: silent/,
         "its connection is open",
       );
-      const afterPause = addAndRemove(cluster, paused);
       Deno.kill(pid, "SIGCONT");
       assert.equal(await afterPause, undefined);
     }),
