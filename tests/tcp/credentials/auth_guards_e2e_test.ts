@@ -30,6 +30,9 @@ const CALLS: readonly [string, object, RegExp | null][] = [
   ["kv/txn", { success: [{ request_txn: { success: [{ request_put: { key: SECRET } }] } }] }, DENIED],
   ["kv/txn", { success: [{ request_put: { key: OWN, lease: 7 } }] }, DENIED],
   ["watch", { create_request: { key: OWN, range_end: btoa("\0") } }, DENIED],
+  // The nearest requests that the user may make.
+  ["kv/txn", { success: [{ request_txn: { success: [{ request_put: { key: OWN } }] } }] }, ALLOWED],
+  ["kv/txn", { success: [{ request_put: { key: OWN, prev_kv: true } }] }, ALLOWED],
 ];
 
 for (const release of Object.keys(RELEASES)) {
@@ -48,6 +51,8 @@ for (const release of Object.keys(RELEASES)) {
         if (answer !== null) assert.match(await post(path, body, ann), answer, path);
       }
       assert.match(await post("kv/compaction", { revision: 2 }, root), ALLOWED);
+      assert.doesNotMatch(await post("watch", { create_request: { key: OWN } }, ann), /canceled/);
+      assert.match(await post("lease/timetolive", { ID: 7, keys: true }, root), /"keys"/);
       assert.match(await post("lease/leases", {}, root), /"ID":"7"/);
     }));
 }

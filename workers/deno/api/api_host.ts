@@ -7,6 +7,7 @@ import type { DecodedRequest, EtcdMethod, PasswordRequest } from "#core/etcd/api
 import type { Steps } from "#core/base/steps.ts";
 import { ETCD_CALLS, type EtcdCall, withCredentials } from "#core/etcd/api/stream_services.ts";
 import { refusalAtLearner } from "#core/etcd/api/services.ts";
+import { isQuorumQuery } from "#core/member/clients/request_kinds.ts";
 import type { MemberDriver } from "#core/member/driver.ts";
 import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import type { Member } from "#core/member/member.ts";
@@ -19,7 +20,7 @@ import type { GrpcCallCounts } from "../grpc/grpc_call_counts.ts";
 import { PasswordChecker } from "../credentials/password_checker.ts";
 import type { SignedTokens } from "../credentials/signed_tokens.ts";
 import { reportFailure } from "../net/request_failure.ts";
-import { runCooperatively } from "../turns.ts";
+import { afterIo, runCooperatively } from "../turns.ts";
 import { decodeQueued } from "./long_requests.ts";
 import { snapshotCall } from "./snapshot_stream.ts";
 
@@ -75,8 +76,12 @@ export class ApiHost {
   ): () => void {
     const credentials = this.#verified(clientHeaders.credentials);
     if ("password" in request) return this.#passwords.request(request, credentials, onAnswer);
-    const requestId = this.driver.request(request, onAnswer, credentials);
-    return () => this.driver.cancel(requestId);
+    const send = () => {
+      const requestId = this.driver.request(request, onAnswer, credentials);
+      return () => this.driver.cancel(requestId);
+    };
+    // Deno reports sockets in no fixed order, so a peer that has just crashed could still count as connected.
+    return isQuorumQuery(request) ? sendAfterIo(send) : send();
   }
 
   /**
@@ -154,6 +159,16 @@ export class ApiHost {
   #refusalWithoutLeader(requireLeader: boolean): EtcdError | null {
     return requireLeader && this.#member.leader === null ? ETCD_ERRORS.noLeader : null;
   }
+}
+
+/** @returns the function that cancels the request, whether or not it has been sent. */
+function sendAfterIo(send: () => () => void): () => void {
+  let isCancelled = false;
+  let cancel: () => void = () => void (isCancelled = true);
+  afterIo(() => {
+    if (!isCancelled) cancel = send();
+  });
+  return () => cancel();
 }
 
 /** What a client sends in its headers beside the request. */

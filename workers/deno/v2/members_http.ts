@@ -6,6 +6,7 @@ import { type MemberId, shortId } from "#core/base/ids.ts";
 import { parseUrls } from "#core/etcd/flags/urls.ts";
 import type { ClientRequest, MemberInfo } from "#core/member/io.ts";
 import type { Member } from "#core/member/member.ts";
+import { afterIo } from "../turns.ts";
 import { V2Refusal } from "./errors.ts";
 import type { V2Member } from "./key_store.ts";
 import type { V2Reply, V2Request } from "./reply.ts";
@@ -71,6 +72,8 @@ async function listMembers(parts: V2MembersParts): Promise<readonly MemberInfo[]
 }
 
 async function ask({ ground, member }: V2MembersParts, request: ClientRequest) {
+  // As in `ApiHost.request`, so that a peer that has just crashed does not count as connected.
+  await new Promise<void>(afterIo);
   const answer = await ground.ask(request);
   if (answer.kind === "ok" && answer.result.kind === "members") return answer.result;
   const why = answer.kind === "ok" ? answer.result.kind : answer.message;
