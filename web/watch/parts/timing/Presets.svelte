@@ -32,7 +32,11 @@ function reset(): void {
 }
 </script>
 
-<div class="vstack gap-4 mb-8" role="group" aria-label={text.presets}>
+<div
+  class="vstack gap-4 mb-8"
+  role="group"
+  aria-label={text.presets}
+  {@attach (list) => list.scrollIntoView({ block: "nearest" })}>
   {#each PROFILES as profile (profile)}
     <button type="button" class="btn multiline" onclick={() => choose(profile)}>
       <span class="grow">

@@ -39,7 +39,9 @@ const rulerMs = $derived.by(() => {
   const { roundTripMs, heartbeatMs, electionMs } = dials.settled;
   const finished = [isRunning ? null : latest, previous].filter((one) => one !== null);
   const mediansMs = finished.map(({ failovers }) => summaryOf(failovers).medianMs);
-  return rulerMsFor([sitesMs ?? roundTripMs, heartbeatMs, ...electionMs, ...mediansMs], dials.tickMs);
+  const fitMs = rulerMsFor([sitesMs ?? roundTripMs, heartbeatMs, ...electionMs], dials.tickMs);
+  // A still longer ruler would crowd the handles.
+  return Math.min(rulerMsFor([fitMs, ...mediansMs], dials.tickMs), 2 * fitMs);
 });
 
 function settingsOf({ cluster }: Experiment, other: Experiment | null = null): readonly string[] {
