@@ -197,10 +197,13 @@ Deno.test("a run with a change has at least format 17, and its file, its link an
 Deno.test("a rewound frame knows when its slow messages left", () => {
   const run = newRun([3]);
   set(run, { roundTripMs: 800 });
-  pass(run, 3_000);
+  pass(run, 20_000);
 
-  const clock = { ...frameOf(run).clock, virtualOriginMs: run.nowMs - 500 };
-  const { flights } = new SimPicture().pastOf(run, { events: [], clock });
+  // Some of these moments are just after a keyframe, which knows no message's past.
+  const flights = Array.from({ length: 120 }, (_, at) => 150 * at).flatMap((agoMs) => {
+    const clock = { ...frameOf(run).clock, virtualOriginMs: run.nowMs - agoMs };
+    return new SimPicture().pastOf(run, { events: [], clock }).flights;
+  });
 
   assert(flights.length > 0);
   assert.deepEqual(flights.filter((one) => Math.abs(one.deliverAtMs - one.sentAtMs - 400) > 3), []);
