@@ -197,7 +197,7 @@ Deno.test("a run with a change has at least format 17, and its file, its link an
 Deno.test("a rewound frame knows when its slow messages left", () => {
   const run = newRun([3]);
   set(run, { roundTripMs: 800 });
-  pass(run, 20_000);
+  for (let count = 0; count < 200; count++) pass(run, 100);
 
   // Some of these moments are just after a keyframe, which knows no message's past.
   const flights = Array.from({ length: 120 }, (_, at) => 150 * at).flatMap((agoMs) => {
