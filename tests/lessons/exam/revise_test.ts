@@ -24,6 +24,7 @@ Deno.test("each link of a lesson, of the sheet and of a full answer leads somewh
   const exists = ([pageName, name, step]: readonly string[]): boolean => {
     if (pageName === "moments") return MOMENTS.some(({ slug }) => slug === name);
     if (pageName === "possible" || pageName!.startsWith("lab?sites=")) return true;
+    if (pageName === "watch") return name === "timing";
     if (pageName === "lab") return name === "fit" || name === "fast";
     if (pageName === "setup") return name === undefined || SECTIONS.some((section) => section === name);
     if (pageName === "incidents") return incidents.some((folder) => folder.name === name);
