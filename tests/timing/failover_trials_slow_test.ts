@@ -31,8 +31,8 @@ for (const { size, oneWayMs, splitPercent } of THESIS) {
   });
 }
 
-/** Three members of etcd 3.5.30 with its default timers: see "Failover" in docs/figures.md. */
-const ETCD_MEAN_MS = 1242;
+/** Of 76 kills in three members of etcd 3.5.30, by `./flotilla bench failover --with-etcd` on a two-core AMD EPYC. */
+const ETCD_MEAN_MS = 1252;
 
 Deno.test("with etcd's timing, the mean failover is within 15% of real etcd's", () => {
   const failovers = crashes({ settings: clusterOf({ profile: "etcd" }) }, 500);

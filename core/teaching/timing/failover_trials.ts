@@ -7,7 +7,7 @@ import { Failure } from "../../base/reason.ts";
 import type { SimObserver } from "../../cluster/sim/sim_observer.ts";
 import type { SimSettings } from "../../cluster/sim/sim_settings.ts";
 import { Simulator } from "../../cluster/sim/simulator.ts";
-import { longestRoundTripMs } from "../../cluster/sites/sites.ts";
+import { longestRoundTripMs } from "./site_distance.ts";
 import { clusterTimingOf, type TimingChange } from "../../cluster/timing.ts";
 
 export interface TrialSetup {

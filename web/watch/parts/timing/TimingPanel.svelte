@@ -1,7 +1,7 @@
 <script lang="ts">
 // The whole cluster's timers and network, and an experiment that shows what they cost.
 import { onDestroy, tick } from "svelte";
-import { longestRoundTripMs } from "#core/cluster/sites/sites.ts";
+import { longestRoundTripMs } from "#core/teaching/timing/site_distance.ts";
 import { etcdTimersOf } from "#core/teaching/timing/etcd_timers.ts";
 import { trialClusterOf } from "#core/teaching/timing/trial_cluster.ts";
 import { getPage } from "#web/app/page.svelte.ts";

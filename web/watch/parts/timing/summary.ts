@@ -2,7 +2,7 @@
 
 import { timingInMs } from "#core/cluster/actions/timing_changes.ts";
 import { TIMING } from "#core/cluster/plan.ts";
-import { longestRoundTripMs } from "#core/cluster/sites/sites.ts";
+import { longestRoundTripMs } from "#core/teaching/timing/site_distance.ts";
 import { plannedTiming } from "#core/cluster/timing.ts";
 import type { Failover } from "#core/teaching/timing/failover_trials.ts";
 import type { TrialCluster } from "#core/teaching/timing/trial_cluster.ts";
