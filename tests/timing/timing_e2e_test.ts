@@ -7,6 +7,7 @@ import { browserTest, listenForComplaints, newVisitor } from "../support/browser
 import { accountOf } from "../support/page_parts.ts";
 import { expect } from "../support/shown.ts";
 import { violationsOf } from "../support/watch_steps.ts";
+import { coveredControls } from "../web/monkey/screen_faults.ts";
 
 const PANEL = "[data-timing]";
 const THUMB_WIDTH = 24;
@@ -96,6 +97,8 @@ for (
       );
       assert.deepEqual([overlaps, new Set(boxes.map(({ top }) => top)).size], [[], 2]);
       await page.locator("[data-tool=timing]").tap();
+      await page.locator(PANEL).waitFor();
+      assert.deepEqual(await page.evaluate(coveredControls), []);
       await page.locator(`${PANEL} .start button`).tap();
       await page.locator("[data-experiment=latest]").waitFor();
 

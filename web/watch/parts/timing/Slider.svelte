@@ -50,7 +50,8 @@ function move(at: number, input: HTMLInputElement): void {
 <style>
 .slider {
   --thumb: 24px;
-  height: calc(var(--hit) - 8px);
+  --height: calc(var(--hit) - 8px);
+  height: var(--height);
 }
 .slider::before,
 .slider::after {
@@ -83,16 +84,20 @@ input {
 input::-webkit-slider-thumb {
   appearance: none;
   width: var(--thumb);
-  height: var(--hit);
+  height: var(--height);
 }
 input::-moz-range-thumb {
   width: var(--thumb);
-  height: var(--hit);
+  height: var(--height);
   border: 0;
 }
 /* A press goes to the nearer handle, even where the two are in one place. */
+.pair input {
+  --middle: calc(var(--thumb) / 2 + (100% - var(--thumb)) * (var(--from) + var(--to)) / 2);
+  clip-path: inset(0 calc(100% - var(--middle)) 0 0);
+}
 .pair input:last-of-type {
-  clip-path: inset(0 0 0 calc(var(--thumb) / 2 + (100% - var(--thumb)) * (var(--from) + var(--to)) / 2));
+  clip-path: inset(0 0 0 var(--middle));
 }
 .handle {
   position: absolute;
