@@ -44,7 +44,11 @@ for (const [width, height, isSplit] of [[1366, 768, false], [390, 740, true]] as
     if (width < 800) await page.locator("[data-chapter-bar]").click();
     await says(page, new RegExp(`${old} discarded x=2`));
     const election = (await accountOf(page).textContent())!.split("You cut off")[1]!;
-    assert.match(election, isSplit ? /split vote[^]*won/ : /won\s+term \d+\s+with 2 of 3 votes/);
+    // The rivals can tie again by chance, and three failures share one line.
+    assert.match(
+      election,
+      isSplit ? /(split vote|Elections failed)[^]*won/ : /won\s+term \d+\s+with 2 of 3 votes/,
+    );
     assert.equal(await page.evaluate(() => flotilla.run().kind), "live");
     if (width < 800) await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
     await press(page, "Write x=4");

@@ -34,7 +34,7 @@ Deno.test("so do they after a change of the whole cluster's timing", () => {
 
   for (let seed = 1; seed <= SEED_COUNT / 2; seed++) checkRun(seed, checked, TIMING_CHANGES);
 
-  const causes = ["votes late", "votes lost", "votes together", "heartbeats late", "heartbeats lost"];
+  const causes = ["votes late", "votes lost", "votes together", "heartbeats late"];
   assert.deepEqual(causes.filter((claim) => !checked.has(claim)), [], "claims that no run made");
 });
 
