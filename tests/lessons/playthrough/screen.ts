@@ -27,7 +27,9 @@ export function readScreen([slug, before]: readonly [string, string]): Screen | 
   const [panel] = all(`[data-lesson="${slug}"][data-playing=false]`);
   if (
     panel === undefined ||
-    all("[data-navigating], [aria-busy=true], main:not([data-table], .done):not(:has([data-member]))")
+    all(
+        "[data-navigating], [data-handover], [aria-busy=true], main:not([data-table], .done):not(:has([data-member]))",
+      )
         .length > 0
   ) return null;
   const { step = "", phase = "" } = panel.dataset;
