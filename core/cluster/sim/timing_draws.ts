@@ -4,7 +4,7 @@ import type { Prng } from "../../base/prng.ts";
 import { LOSS_PER_MILLE_MAX, TIMER_TICKS_MAX, TIMING_ROUND_TRIP_MS_MAX } from "../actions/timing_changes.ts";
 import type { ClusterTiming, TimingChange } from "../timing.ts";
 
-/** Most draws are small or set everything back, because a cluster that elects nobody tests little. */
+/** Most draws are small or set everything back, because a cluster without a leader tests little. */
 export function drawTiming(planned: ClusterTiming, prng: Prng): TimingChange {
   const upTo = (...limits: readonly number[]) => prng.between(0, prng.pick(limits));
   const ticks = () => 1 + upTo(3, 12, 12, TIMER_TICKS_MAX - 1);

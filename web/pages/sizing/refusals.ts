@@ -29,7 +29,7 @@ export const isRoundTripField = (field: string): boolean => field.startsWith(ROU
 export function withoutEdit(said: Said, { field, before }: Refusal<Said>): Said {
   if (field === "vs") return { ...said, comparedSites: before.comparedSites };
   if (field === "sites") {
-    // A placement can change only the round trips that nobody entered.
+    // A placement can change only the round trips that are still at their defaults.
     const areEntered = said.roundTrips.size > 0 && !isAssumed(said.roundTrips);
     const { sites, showsSizes } = before;
     return { ...said, sites, showsSizes, roundTrips: areEntered ? said.roundTrips : before.roundTrips };
