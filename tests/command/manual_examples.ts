@@ -174,17 +174,19 @@ export function manualExamples() {
     "README.zh.md",
     ...readdirSync(pathOf("docs"), { recursive: true }).map((name) => `docs/${name}`),
   ];
-  const blocks = pages.filter((page) => page.endsWith(".md")).sort().flatMap((page) =>
-    [...Deno.readTextFileSync(pathOf(page)).matchAll(/^```sh\n([^]*?)^```/gm)].map(([, block]) =>
-      block!.replaceAll("\\\n", "").trim().replace(/\n+/g, "\n")
-    )
-  );
-  // Translations have the same commands.
-  return [...new Set(blocks)].flatMap((block) => {
+  // Translations have the same commands, so a block belongs to the first page that has it.
+  const pageByBlock = new Map<string, string>();
+  for (const page of pages.filter((page) => page.endsWith(".md")).sort()) {
+    for (const block of shellBlocks(page)) {
+      if (!pageByBlock.has(block)) pageByBlock.set(block, page);
+    }
+  }
+  return [...pageByBlock].flatMap(([block, page]) => {
     const context: Partial<Context> = CONTEXTS.find(({ has }) => block.includes(has)) ?? {};
     if (context.skip !== undefined) return [];
     return (context.separately ? block.split("\n") : [block]).map((text) => ({
       name: text.split("\n")[0]!.slice(0, 90),
+      page,
       isLong: context.isLong === true,
       script: [
         ...(context.before ?? []).map((line) => step(line, {})),
@@ -193,6 +195,12 @@ export function manualExamples() {
       ].join("\n"),
     }));
   });
+}
+
+/** The page's `sh` blocks, with one command on each line. */
+function shellBlocks(page: string): string[] {
+  const matches = [...Deno.readTextFileSync(pathOf(page)).matchAll(/^```sh\n([^]*?)^```/gm)];
+  return matches.map(([, block]) => block!.replaceAll("\\\n", "").trim().replace(/\n+/g, "\n"));
 }
 
 function step(printed: string, { mayFail, failing, input, values }: Partial<Context>): string {
