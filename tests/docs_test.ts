@@ -66,13 +66,37 @@ Deno.test("every link, file and task that the documentation names exists", async
   assert.ok(count > 60, `only ${count} names were found: is the reading right?`);
 });
 
-/** Whether the page has a heading with this anchor, as GitHub derives it. */
-function hasAnchor(url: URL): boolean {
+/** Guides whose commands run in the reader's own folder. They say how to get `flotilla` onto the PATH. */
+const GUIDES_OUTSIDE_THE_CLONE = ["check", "course", "go-lab", "logs"].map((name) =>
+  `docs/extras/${name}.md`
+);
+/** `flotilla ctl …` at the start of a line, of inline code or of a nested command, but not `./flotilla ctl …`. */
+const BARE_COMMAND = /(?<![\w./\\-])(?<!npx )flotilla [-a-z[].*/g;
+
+Deno.test("the guides' commands work in a clone, unless the guide says how to get them onto the PATH", async () => {
+  const guides = (await pages()).filter(({ path }) => path.startsWith("docs/"));
+  const inClone = guides.filter(({ path }) => !GUIDES_OUTSIDE_THE_CLONE.includes(path));
+  const outside = guides.filter(({ path }) => GUIDES_OUTSIDE_THE_CLONE.includes(path));
+
+  const bare = inClone.flatMap(({ path, text }) =>
+    [...text.matchAll(BARE_COMMAND)].map(([command]) => `${path}: ${command}`)
+  );
+  const unexplained = outside.filter(({ text }) => !text.includes("README.md#install"));
+
+  assert.deepEqual(bare, [], "write ./flotilla");
+  assert.deepEqual(unexplained.map(({ path }) => path), []);
+});
+
+/** The anchors of the page's headings, as GitHub derives them. */
+function anchorsOf(url: URL): string[] {
   const prose = Deno.readTextFileSync(url).replace(/^```[^]*?^```/gm, "");
-  const anchors = [...prose.matchAll(/^#+ (.*)/gm)].map(([, heading]) =>
+  return [...prose.matchAll(/^#+ (.*)/gm)].map(([, heading]) =>
     heading.toLowerCase().replace(/[^\p{L}\p{N} _-]/gu, "").replaceAll(" ", "-")
   );
-  return anchors.includes(decodeURIComponent(url.hash.slice(1)));
+}
+
+function hasAnchor(url: URL): boolean {
+  return anchorsOf(url).includes(decodeURIComponent(url.hash.slice(1)));
 }
 
 Deno.test("every link to a section finds its heading", async () => {
@@ -84,7 +108,7 @@ Deno.test("every link to a section finds its heading", async () => {
   assert.ok(links.length > 100);
 });
 
-/** Sections that releases name in their messages, READMEs and notes. */
+/** Sections that releases name in their messages, READMEs and notes, or that readers may have linked to. */
 const RELEASED_ANCHORS = {
   "tcp.md": "a-lost-majority two-clusters when-the-cluster-does-not-work a-local-cluster several-machines " +
     "starting-members-by-hand authentication tls",
@@ -94,7 +118,12 @@ const RELEASED_ANCHORS = {
   "etcd.md": "security-fixes",
   "production.md": "repair-procedures",
   "sizing.md": "placements",
-  "reference.md": "resuming-a-member signals",
+  "lessons.zh.md": "无障碍",
+  "reference.md": "reference joining resuming-a-member signals what-a-member-reports " +
+    "faults-without-cluster-start ctl-and-etcdctl logins-and-permissions the-web-ui what-happened " +
+    "members-and-their-logs recovery-in-watch runs the-console the-scenario-language commands play sizing cluster " +
+    "member ctl grpc-proxy gateway discovery restore observe run possible incident class site check go logs " +
+    "write-raft hunt worlds trace bench completion",
 };
 
 Deno.test("the sections that releases point to exist", () => {
@@ -103,6 +132,25 @@ Deno.test("the sections that releases point to exist", () => {
   );
 
   assert.deepEqual(links.filter((link) => !hasAnchor(new URL(link, ROOT))), []);
+});
+
+const REFERENCE = new URL("docs/reference.md", ROOT);
+
+Deno.test("no heading of the reference takes the anchor of a later one", () => {
+  const anchors = anchorsOf(REFERENCE);
+
+  assert.deepEqual(anchors.filter((anchor, at) => anchors.indexOf(anchor) !== at), []);
+});
+
+Deno.test("the reference has its rules first, and ends with the help of the commands and of ctl's subcommands", () => {
+  const text = Deno.readTextFileSync(REFERENCE);
+
+  const sections = text.match(/(?<=^## ).*/gm)!;
+  const ctlGet = /^### ctl get\n[^#]*/m.exec(text)?.[0] ?? "";
+
+  assert.deepEqual(sections.slice(-2), ["Commands", "ctl's subcommands"]);
+  assert.match(ctlGet, /--prefix/);
+  assert.doesNotMatch(ctlGet, /--endpoints/);
 });
 
 Deno.test("the manual lists the first seven lessons as the course has them", () => {

@@ -1,4 +1,5 @@
-// Runs the manual's examples as they are printed, with the installed package, and installs it in other ways.
+// Runs the manual's examples as they are printed in a clone, and again with the installed package, which it also
+// installs in other ways.
 
 import assert from "node:assert/strict";
 import { IS_LONG_FORM } from "../support/long_form.ts";
@@ -26,15 +27,28 @@ packageTest("npm install of the Git URL in another project gives a working comma
   );
 });
 
-for (const [at, { name, script, isLong }] of manualExamples().entries()) {
+/** Leaves the clone as a reader has it: with its packages and caches, no example's files, and no global command. */
+const PREPARE_CLONE = `git -C clone clean -ffdxq -e /node_modules -e /.cache -e /dist
+  PATH=\${PATH//"$npm_config_prefix/bin:"/}
+  if command -v flotilla; then exit 1; fi`;
+
+for (const [at, { name, script, installedScript, usesClone, isLong }] of manualExamples().entries()) {
   if (isLong && !IS_LONG_FORM) continue;
   packageTest(`an example in the manual runs as printed: ${name}`, async () => {
     // The private network has no registry, so a clone's first command downloads its packages outside.
-    if (script.includes("./flotilla")) await machine.run("cd clone && ./flotilla sizing");
-    Deno.writeTextFileSync(`${machine.root}/example-${at}.sh`, script);
+    if (usesClone) await machine.run("cd clone && ./flotilla sizing");
 
-    await machine.run(
-      `mkdir example-${at}; cd $_; npm_config_offline=true timeout -s KILL 900 ${ISOLATED} bash -e ../example-${at}.sh`,
-    );
+    await runExample({ folder: `example-${at}`, script, prepare: usesClone ? PREPARE_CLONE : "" });
   });
+  if (installedScript === null) continue;
+  packageTest(`an example in the manual runs with the installed package: ${name}`, async () => {
+    await runExample({ folder: `installed-example-${at}`, script: installedScript, prepare: "" });
+  });
+}
+
+async function runExample({ folder, script, prepare }: { folder: string; script: string; prepare: string }) {
+  Deno.writeTextFileSync(`${machine.root}/${folder}.sh`, script);
+  await machine.run(`${prepare}
+    mkdir ${folder} && cd ${folder}
+    npm_config_offline=true timeout -s KILL 900 ${ISOLATED} bash -e ../${folder}.sh`);
 }

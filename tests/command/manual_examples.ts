@@ -1,6 +1,6 @@
 // Turns each `sh` block of the manual into a script. The commands stay as printed: this file only supplies
 // what the surrounding text assumes, such as a running cluster or a student's files. A new block runs by
-// default.
+// default. A script starts in an empty folder beside the clone, whose folder is `clone`.
 
 import { readdirSync } from "node:fs";
 import { pathOf } from "#workers/command/project.js";
@@ -22,12 +22,14 @@ interface Context {
   readonly input?: string;
   /** Why the block does not run here. */
   readonly skip?: string;
+  /** Runs in the clone's root, although the block itself has no `./flotilla`. */
+  readonly needsClone?: true;
   /** Runs only in `soak`. */
   readonly isLong?: true;
 }
 
-const CLUSTER = "flotilla cluster start";
-const MEMBERS = ["flotilla member", ...Array(2).fill("flotilla member --join localhost:2379")];
+const CLUSTER = "./flotilla cluster start";
+const MEMBERS = ["./flotilla member", ...Array(2).fill("./flotilla member --join localhost:2379")];
 const START_OVER = "rm -r default.etcd *.joined.etcd";
 const LAB = `mkdir 6.5840 && cp -r '${pathOf("extras/graders/tests/go_lab/lab")}' 6.5840/src`;
 const KEPT = "http://127.0.0.1:4379";
@@ -48,55 +50,57 @@ const CONTEXTS: readonly Context[] = [
   { has: "kube-apiserver", skip: "needs the reader's Kubernetes; see the Kubernetes soak test" },
   { has: "--measure 100s", isLong: true },
   {
-    has: "./flotilla cluster run",
-    before: ["cd ../clone", ...MEMBERS.map((line) => `./${line}`)],
+    has: "put hello minority",
+    before: MEMBERS,
     failing: "put hello minority",
     after: START_OVER,
   },
-  { has: "./flotilla member", before: ["cd ../clone"], after: START_OVER },
-  { has: "./flotilla", before: ["cd ../clone"] },
+  { has: "member --join localhost:2379", after: START_OVER },
   {
     has: "deno run docs/examples",
-    before: ["cd ../clone", "./flotilla sizing", 'deno() { node_modules/@deno/*/deno "$@"; }'],
+    before: ['deno() { node_modules/@deno/*/deno "$@"; }'],
+    needsClone: true,
   },
   { has: "cluster start", separately: true, after: "etcdctl put hello world" },
   { has: "--host 192.168.1.5", before: ["ip address add 192.168.1.5 dev lo"] },
   { has: "cluster run isolate leader", before: MEMBERS },
   {
     has: "ctl member add infra2",
-    before: [`flotilla member --name infra1 ${INFRA1_PEER_FLAGS} --force-new-cluster`],
+    before: [`./flotilla member --name infra1 ${INFRA1_PEER_FLAGS} --force-new-cluster`],
     after: "etcdctl --endpoints 127.0.0.1:22379 put hello world",
   },
   { has: "cluster run add B", before: [`${CLUSTER} --sites 2+1`] },
   { has: "flotilla ctl endpoint status", before: [CLUSTER] },
   {
-    has: "cluster exec",
+    has: "CLONE/flotilla cluster exec",
     before: [
       "go mod init app && echo package app >app.go",
       "echo etcdctl put a b >my-test",
       "sed -i '1i#!/bin/sh' my-test && chmod +x my-test",
     ],
+    values: { CLONE: "../clone" },
   },
   { has: "flotilla observe", before: [`${CLUSTER} --etcd etcd --members 1`] },
   { has: "grpc-proxy start", before: [CLUSTER], separately: true },
-  { has: "etcdctl get /registry", before: [CLUSTER], after: "kill -0 $!" },
+  { has: "ctl get /registry", before: [CLUSTER], after: "kill -0 $!" },
   {
     has: "make-mirror",
-    before: [CLUSTER, "etcdctl put lost found", `flotilla member --name kept ${KEPT_FLAGS}`],
+    needsClone: true,
+    before: [CLUSTER, "etcdctl put lost found", `./flotilla member --name kept ${KEPT_FLAGS}`],
     values: { COPY_URL: "http://127.0.0.1:2379", KEPT_URL: KEPT },
     after:
       `until etcdctl --endpoints ${KEPT} get lost | grep found; do kill -0 $! && sleep 0.1 || exit; done`,
   },
   {
     has: "restore FILE",
-    before: ["mkdir lost && cd lost", CLUSTER, "etcdctl snapshot save ../backup.db", "cd .."],
+    before: [`${CLUSTER} --members 1`, "etcdctl snapshot save backup.db"],
     values: { FILE: "backup.db" },
     after: "ls infra1.etcd/member",
   },
   { has: "ctl user add", before: [CLUSTER], input: "PASSWORD" },
   {
     has: HTTPS,
-    before: [`flotilla member --auto-tls --listen-client-urls ${HTTPS} --advertise-client-urls ${HTTPS}`],
+    before: [`./flotilla member --auto-tls --listen-client-urls ${HTTPS} --advertise-client-urls ${HTTPS}`],
   },
   { has: "check --new go my-raft", mayFail: true, after: "ls runs/*.json" },
   {
@@ -165,7 +169,7 @@ const SERVERS: readonly (readonly [command: RegExp, ready: string | null])[] = [
   [/flotilla member --name/, "starting member 8211f1d0f64f3269"],
   [/(grpc-proxy|gateway) start|--proxy on/, "listening|ready to proxy"],
   [/flotilla class/, "http://"],
-  [/etcdctl watch|make-mirror/, null],
+  [/ctl watch|make-mirror/, null],
 ];
 
 export function manualExamples() {
@@ -184,17 +188,35 @@ export function manualExamples() {
   return [...pageByBlock].flatMap(([block, page]) => {
     const context: Partial<Context> = CONTEXTS.find(({ has }) => block.includes(has)) ?? {};
     if (context.skip !== undefined) return [];
-    return (context.separately ? block.split("\n") : [block]).map((text) => ({
+    const texts = context.separately ? block.split("\n") : [block];
+    return texts.map((text) => ({
       name: text.split("\n")[0]!.slice(0, 90),
       page,
       isLong: context.isLong === true,
-      script: [
-        ...(context.before ?? []).map((line) => step(line, {})),
-        ...text.split("\n").map((line) => step(line, context)),
-        context.after ?? "",
-      ].join("\n"),
+      ...scriptsOf(text, context),
     }));
   });
+}
+
+/**
+ * `script` has the commands as printed. `installedScript` has them as the user of an installed package types them,
+ * if that differs.
+ */
+function scriptsOf(text: string, context: Partial<Context>) {
+  const steps = [
+    ...(context.before ?? []).map((line) => step(line, {})),
+    ...text.split("\n").map((line) => step(line, context)),
+    context.after ?? "",
+  ].join("\n");
+  const isInClone = context.needsClone === true || text.includes("./flotilla");
+  const installedSteps = steps.replace(/(\.\.\/clone|\.)\/flotilla /g, "flotilla ");
+  const differsIfInstalled = installedSteps !== steps;
+  return {
+    /** Whether `script` has to work without a `flotilla` on the PATH. */
+    usesClone: isInClone || differsIfInstalled,
+    script: isInClone ? `cd ../clone\n${steps}` : steps,
+    installedScript: differsIfInstalled ? installedSteps : null,
+  };
 }
 
 /** The page's `sh` blocks, with one command on each line. */

@@ -4,20 +4,13 @@ import { USAGES } from "#core/teaching/lessons/scenario_runner.ts";
 import { WORD_MEANINGS } from "#core/teaching/lessons/scenario_commands/meanings.ts";
 import { CONSOLE_HELP } from "#web/watch/layout/console/console_help.ts";
 import { pathOf } from "#workers/command/project.js";
-import { runTask } from "../support/task.ts";
-import { COMMAND as PLAY } from "#workers/command/site/play.js";
-import { helpOf } from "#workers/command/flags/flags.js";
+import { commandHelps, ctlSubcommandHelps } from "./reference_help.ts";
 
 export const REFERENCE_FILE = pathOf("docs/reference.md");
 /** The sections that are not generated from a table, in Markdown. */
 const RULE_FILES = ["members", "page"].map((name) => pathOf(`tests/command/reference_${name}.txt`));
 
 export async function referenceText(): Promise<string> {
-  const { stdout } = await new Deno.Command("node", { args: [pathOf("bin/flotilla.cjs"), "--help"] })
-    .output();
-  const commands = [...new TextDecoder().decode(stdout).matchAll(/^ {2}(\S+) +(.*)/gm)];
-  const sections = [];
-  for (const [, name] of commands) sections.push(`### ${name}\n\n${fenced(await helpText(name!))}`);
   const words = Object.entries(USAGES).map(([word, usage]) =>
     `| ${WORD_MEANINGS[word]} | \`${usage.split(" : ")[0]!.replaceAll("|", "\\|")}\` |`
   );
@@ -26,18 +19,14 @@ export async function referenceText(): Promise<string> {
 
 # Reference
 
-[Commands](#commands) · [Joining](#joining) · [Resuming a member](#resuming-a-member) · [Signals](#signals) ·
-[What a member reports](#what-a-member-reports) · [Faults](#faults-without-cluster-start) ·
-[ctl and etcdctl](#ctl-and-etcdctl) · [Logins](#logins-and-permissions) · [The web UI](#the-web-ui) ·
-[The console](#the-console) · [The scenario language](#the-scenario-language)
+[中文](reference.zh.md) (the rules for members)
 
-## Commands
-
-| \`flotilla …\` | purpose |
-| - | - |
-${commands.map(([, name, about]) => `| [\`${name}\`](#${name}) | ${about} |`).join("\n")}
-
-${sections.join("\n\n")}
+- **Members:** [Joining](#joining) · [Resuming a member](#resuming-a-member) · [Signals](#signals) ·
+  [What a member reports](#what-a-member-reports) · [Faults](#faults-without-cluster-start) ·
+  [ctl and etcdctl](#ctl-and-etcdctl) · [Logins](#logins-and-permissions)
+- **The page and the simulator:** [The web UI](#the-web-ui) · [The console](#the-console) ·
+  [The scenario language](#the-scenario-language)
+- **Help and flags:** [Commands](#commands) · [ctl's subcommands](#ctls-subcommands)
 
 ${RULE_FILES.map((file) => Deno.readTextFileSync(file)).join("\n")}
 ## The console
@@ -54,13 +43,32 @@ has a unit, as in \`30ms\` or \`2s\`, and a share is a percentage. Brackets mark
 | purpose | command |
 | - | - |
 ${words.join("\n")}
+
+${await helpSections()}
 `;
 }
 
-async function helpText(name: string): Promise<string> {
-  // In a clone, the task `play` is the development server.
-  const help = name !== "play" ? (await runTask([name, "--help"], { cwd: pathOf("") })).stdout : helpOf(PLAY);
-  return help.replace(/deno task|\.[\\/]flotilla/g, "flotilla");
+async function helpSections(): Promise<string> {
+  const commands = await commandHelps();
+  const ctl = commands.find(({ name }) => name === "ctl")!;
+  const subcommands = ctlSubcommandHelps(ctl.help);
+  const rows = commands.map(({ name, about }) => `| [\`${name}\`](#${name}) | ${about} |`);
+  const links = subcommands.map(({ name }) => `[${name}](#ctl-${name.replaceAll(" ", "-")})`);
+  return `## Commands
+
+| \`./flotilla …\` | purpose |
+| - | - |
+${rows.join("\n")}
+
+${commands.map(({ name, help }) => `### ${name}\n\n${fenced(help)}`).join("\n\n")}
+
+## ctl's subcommands
+
+Each also takes [the options of \`ctl\` itself](#ctl), such as \`--endpoints\` and \`-w\`.
+
+${links.join(" ·\n")}
+
+${subcommands.map(({ name, help }) => `### ctl ${name}\n\n${fenced(help)}`).join("\n\n")}`;
 }
 
 function fenced(text: string): string {
