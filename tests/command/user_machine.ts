@@ -27,7 +27,8 @@ export class UserMachine {
     await this.run(`mkdir clone && cd clone
       git -C '${pathOf("")}' ls-files -co --exclude-standard -z | grep -zv ^tests/golden/ |
         tar c -C '${pathOf("")}' --null --ignore-failed-read -T - | tar x
-      git init -q && git add . && git -c user.name=test -c user.email=test@example.org commit -qm all`);
+      git init -q && git config gc.auto 0 && git add .
+      git -c user.name=test -c user.email=test@example.org commit -qm all`);
     return `git+file://${this.root}/clone`;
   }
 
