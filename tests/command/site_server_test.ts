@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
+import { Buffer } from "node:buffer";
 import { isOwnHost } from "#workers/routes/own_host.js";
 import { routes } from "#workers/routes/admit.js";
 import { publicGitUrl } from "#workers/command/site/page_head.js";
 import { HOST, listen } from "#workers/command/site/serve.js";
+import { readSite } from "#workers/command/site/site_files.js";
 import { siteServer } from "#workers/command/site/site_server.js";
 import { assertServesOnlyTheSite, rawRequest } from "./site_requests.ts";
 
@@ -20,7 +22,7 @@ function siteTest(name: string, body: (url: string) => Promise<void>) {
     // Windows lets any user create a junction, but not a link to a file.
     if (Deno.build.os !== "windows") Deno.symlinkSync(`${top}/a.txt`, `${top}/site/link.txt`);
     Deno.symlinkSync(top, `${top}/site/up`, { type: "junction" });
-    const server = siteServer(`${top}/site`, {
+    const server = siteServer(readSite(`${top}/site`), {
       command: "'/a \"b\"/$&/flotilla'",
       routes: routes([["extra", "/extra", "POST", "own", "cors"]]),
       handle: (name, _, response) => response.end(name),
@@ -53,6 +55,20 @@ siteTest("the page is told the command that runs Flotilla here, as text", async 
   for (const path of ["", "index.html"]) {
     assert.equal(await (await fetch(url + path)).text(), `${tag}site/index.html`);
   }
+});
+
+Deno.test("after a restart, a browser's copy of a file is valid only if the content is the same", async () => {
+  const answerOf = async (content: string, headers: Record<string, string>) => {
+    const server = siteServer(new Map([["/embed.js", Buffer.from(content)]]));
+    const response = await fetch(`${await listen(server, 0, HOST)}embed.js`, { headers });
+    const text = await response.text();
+    await new Promise((resolve) => server.close(resolve).closeAllConnections());
+    return { status: response.status, text, tag: response.headers.get("etag")! };
+  };
+  const { tag } = await answerOf("one", {});
+
+  assert.equal((await answerOf("one", { "if-none-match": tag })).status, 304);
+  assert.equal((await answerOf("two", { "if-none-match": tag })).text, "two");
 });
 
 Deno.test("a published Git URL has no credentials, and is one that Git can clone", () => {

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
+import { readSite } from "#workers/command/site/site_files.js";
 import { siteServer } from "#workers/command/site/site_server.js";
 import { browserTest } from "../support/browser.ts";
 import { UserMachine } from "./user_machine.ts";
@@ -22,7 +23,7 @@ Deno.test("without extras/, the type checks pass and the site builds", async () 
 
 browserTest("without extras/, Watch, a lesson and Sizing work", "harness", async ({ page }) => {
   // In a clone, the command would build the site again.
-  const server = siteServer(`${machine.root}/clone/dist`).listen(0, "127.0.0.1");
+  const server = siteServer(readSite(`${machine.root}/clone/dist`)).listen(0, "127.0.0.1");
   await once(server, "listening");
   const url = `http://127.0.0.1:${server.address().port}/`;
 

@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import type { AddressInfo } from "node:net";
 import type { Frame, Page } from "playwright-core";
+import { readSite } from "#workers/command/site/site_files.js";
 import { siteServer } from "#workers/command/site/site_server.js";
 import { browserTest, buildSite } from "../support/browser.ts";
 import { expect } from "../support/shown.ts";
@@ -156,7 +157,7 @@ async function withHost(
   run: (addresses: { readonly site: string; readonly host: string }) => Promise<void>,
 ): Promise<void> {
   const folder = await buildSite("site");
-  const server = siteServer(folder);
+  const server = siteServer(readSite(folder));
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const html = `<!doctype html><html lang="en"><title>A course</title><body>

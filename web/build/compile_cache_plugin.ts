@@ -42,7 +42,7 @@ export function withCompileCache(plugins: Plugin[]): Plugin[] {
         mkdirSync(folder, { recursive: true });
         writeFileSync(file, JSON.stringify({ key, result }));
       } catch {
-        // A read-only clone compiles at every start.
+        // Without the cache, the next start compiles this again.
       }
       return result;
     };

@@ -266,7 +266,7 @@ function withOwnPermissions([name, { permissions }]) {
 /**
  * The arguments of `deno` for a task of Vite, which runs in the root of a clone.
  *
- * @param {"play" | "build" | "preview" | "refresh"} task
+ * @param {"play" | "build" | "preview" | "refresh" | "supply"} task
  */
 export function viteArguments(task) {
   // V8's optimizing compiler costs more CPU than it saves while the development server starts.

@@ -29,8 +29,8 @@ export async function launch(name, args, cwd) {
   handleJobControl(name, args);
   const program = prepare(name, args);
   if (commandNamed(name).opensSite?.(args, isatty(1))) {
-    const { requireSite } = await import("./site/require_site.js");
-    requireSite();
+    const { refreshSite } = await import("./site/require_site.js");
+    refreshSite();
   }
   // Whoever kills a member's parent means a crash. Other commands clean up first.
   const orphanSignal = name === "member" ? "SIGKILL" : "SIGTERM";

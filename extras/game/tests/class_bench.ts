@@ -4,6 +4,7 @@
 // answer, and how long a lost phone is waited for.
 
 import { chromium, type Page } from "playwright-core";
+import { readSite } from "#workers/command/site/site_files.js";
 import { openClass } from "../tools/main.js";
 import { buildSite } from "#tests/support/browser.ts";
 import { CHROMIUM_FLAGS, TEST_BROWSER } from "#tests/support/chromium.ts";
@@ -14,7 +15,7 @@ const BROWSER_COUNT = 5;
 const SMALL_COUNT = 55;
 
 const site = await buildSite("site");
-const { relay, projectorUrl, close } = await openClass({ site, host: "127.0.0.1", port: 0 });
+const { relay, projectorUrl, close } = await openClass({ site: readSite(site), host: "127.0.0.1", port: 0 });
 const browser = await chromium.launch({ executablePath: TEST_BROWSER, args: [...CHROMIUM_FLAGS] });
 const shownMs: number[] = [];
 const waitedMs = { locked: [] as number[], vanished: [] as number[] };

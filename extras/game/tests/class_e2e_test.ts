@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import { readSite } from "#workers/command/site/site_files.js";
 import { openClass } from "../tools/main.js";
 import { browserTest, buildSite, listenForComplaints, newVisitor } from "#tests/support/browser.ts";
 import { FakePhone } from "./class_phones.ts";
@@ -31,7 +32,11 @@ browserTest(
   "blank",
   async ({ complaints }) => {
     const site = await buildSite("site");
-    const { relay, projectorUrl, close } = await openClass({ site, host: "127.0.0.1", port: 0 });
+    const { relay, projectorUrl, close } = await openClass({
+      site: readSite(site),
+      host: "127.0.0.1",
+      port: 0,
+    });
     const laptop = await newVisitor({ viewport: { width: 1920, height: 1080 } });
     const mobile = await newVisitor({
       viewport: { width: 360, height: 640 },

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { parse } from "acorn";
+import { readSite } from "#workers/command/site/site_files.js";
 import { Projector } from "../web/class/projector.ts";
 import { main as runClass, openClass } from "../tools/main.js";
 import { lanAddresses } from "../tools/lan_address.js";
@@ -13,7 +14,7 @@ async function withClass(
     show: () => ReturnType<typeof watched>,
   ) => Promise<void>,
 ): Promise<void> {
-  const opened = await openClass({ site: "web/public", host: "127.0.0.1", port: 0 });
+  const opened = await openClass({ site: readSite("web/public"), host: "127.0.0.1", port: 0 });
   const projectors: Projector[] = [];
   try {
     await run(opened, () => {

@@ -9,9 +9,8 @@ import { projectorServer } from "./projector_server.js";
 import { Relay } from "./relay.js";
 import { onEndSignal } from "../../../workers/command/signals/end_signals.js";
 import { openBrowser } from "../../../workers/command/site/open_browser.js";
-import { SITE } from "../../../workers/command/project.js";
 import { defineCommand, expect, parseCommand } from "../../../workers/command/flags/flags.js";
-import { HOST, listen, PORTS } from "../../../workers/command/site/serve.js";
+import { HOST, listen, PORTS, requireFreePort } from "../../../workers/command/site/serve.js";
 import { requireSite } from "../../../workers/command/site/require_site.js";
 
 const PORT = 5381;
@@ -36,8 +35,8 @@ The projector's page is only ever served to this computer.`,
  */
 export async function main(args) {
   const { host, port, opens } = settingsOf(args);
-  await requireSite();
-  const { relay, projectorUrl, close } = await openClass({ site: SITE, host, port });
+  await requireFreePort(port, host);
+  const { relay, projectorUrl, close } = await openClass({ site: requireSite(), host, port });
   console.log(`Projector: ${projectorUrl}`);
   console.log(`Phones:    ${relay.address}  code ${relay.code}`);
   if (relay.isLocal) console.log("Only this computer can join. With --lan, phones in the local network can.");
@@ -47,7 +46,7 @@ export async function main(args) {
   return 0;
 }
 
-/** @param {{ site: string, host: string, port: number }} where */
+/** @param {{ site: import("../../../workers/command/site/site_files.js").Site, host: string, port: number }} where */
 export async function openClass({ site, host, port }) {
   const relay = new Relay();
   const [phones, projector] = [phoneServer(relay, host), projectorServer(relay, site)];

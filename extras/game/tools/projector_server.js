@@ -12,11 +12,11 @@ const SCREENS_BYTES_MAX = 1 << 20;
 
 /**
  * @param {import("./relay.js").Relay} relay
- * @param {string} folder of the built site
+ * @param {import("../../../workers/command/site/site_files.js").Site} site
  * @returns {import("node:http").Server} not listening yet
  */
-export function projectorServer(relay, folder) {
-  return siteServer(folder, {
+export function projectorServer(relay, site) {
+  return siteServer(site, {
     routes: GAME_ROUTES.projector,
     async handle(name, request, response) {
       if (request.headers.authorization !== `Bearer ${relay.key}`) return void response.writeHead(401).end();

@@ -128,7 +128,7 @@ async function showReport(path: string, language: Language): Promise<number> {
   if (reading.kind === "broken") return fail(`${path}: its field "${reading.part}" is missing or invalid`);
   if (reading.kind !== "report") return fail(`${path} is not a drill report`);
   const url = await pageWith(path, language);
-  if (url === null) return fail(WORDS[language].noPage(path));
+  if (url === null) return fail(WORDS[language].noSite(path));
   console.log(url);
   await untilInterrupted();
   return 0;

@@ -59,6 +59,8 @@ export const WORDS_EN = {
   page: (url: string) => `The report, until you type exit: ${url}`,
   noPage: (file: string) =>
     `To see the report, run this in another terminal: ${FLOTILLA} incident --report ${file}`,
+  noSite: (file: string) =>
+    `to see ${file}, run ${FLOTILLA}, go to the Incidents page and choose "Open a report"`,
   file: (file: string) => `The report is in ${file}. To see it again: ${FLOTILLA} incident --report ${file}`,
   noFile: "The report was not saved, because runs/ is not writable.",
   duration: (minutes: number, seconds: number) => `${minutes === 0 ? "" : `${minutes} min `}${seconds} s`,

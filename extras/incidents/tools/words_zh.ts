@@ -50,6 +50,7 @@ export const WORDS_ZH: Words = {
   worse: (line) => `已知会加重故障：${line}`,
   page: (url) => `演练报告（输入 exit 之前可以打开）：${url}`,
   noPage: (file) => `要查看报告，请在另一个终端运行：${FLOTILLA} incident --report ${file}`,
+  noSite: (file) => `要查看 ${file}，请运行 ${FLOTILLA}，进入“故障演练”页面，再选择“打开报告”`,
   file: (file) => `报告已存为 ${file}。再次查看：${FLOTILLA} incident --report ${file}`,
   noFile: "这里无法写入 runs/ 文件夹，报告没有保存。",
   duration: (minutes, seconds) => `${minutes === 0 ? "" : `${minutes} 分 `}${seconds} 秒`,

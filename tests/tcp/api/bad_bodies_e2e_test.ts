@@ -101,7 +101,7 @@ const SERVERS: Record<keyof typeof TABLES, (bench: Bench) => Promise<Served>> = 
     await process.printed(/discovery serving/);
     return { port, process };
   },
-  site: (bench) => listening(bench, siteServer(bench.root)),
+  site: (bench) => listening(bench, siteServer(new Map())),
   liveView: async (bench) => {
     const origin = "http://127.0.0.1:5380";
     const cluster = { status: { members: [], unmanaged: [] }, act: async () => {} };
@@ -118,7 +118,7 @@ const SERVERS: Record<keyof typeof TABLES, (bench: Bench) => Promise<Served>> = 
   },
   projector: async (bench) => {
     const relay = new Relay();
-    const served = await listening(bench, projectorServer(relay, bench.root));
+    const served = await listening(bench, projectorServer(relay, new Map()));
     return { ...served, headers: { authorization: `Bearer ${relay.key}` }, leavesBodies: true };
   },
   phones: (bench) => listening(bench, phoneServer(new Relay(), "127.0.0.1")),

@@ -14,6 +14,7 @@ import {
 import { CHROMIUM, CHROMIUM_FLAGS } from "../../support/chromium.ts";
 import { violationsOf } from "../../support/watch_steps.ts";
 import { HOST, listen } from "#workers/command/site/serve.js";
+import { readSite } from "#workers/command/site/site_files.js";
 import { siteServer } from "#workers/command/site/site_server.js";
 import { assertShown, expect } from "../../support/shown.ts";
 
@@ -126,7 +127,7 @@ browserTest(
 
 browserTest("a page that a command serves on a random port stores no copy", "harness", async () => {
   const folder = await buildSite("site");
-  const server = siteServer(folder);
+  const server = siteServer(readSite(folder));
   const visitor = await newVisitor({ serviceWorkers: "allow" });
   try {
     const page = await visitor.newPage();

@@ -10,14 +10,14 @@ const LOCK = pathOf(".cache/installing");
 const TOUCH_MS = 500;
 /** A lock that has not been touched for this long belongs to a process that was killed. */
 const ABANDONED_MS = 10_000;
+const READ_ONLY = "this clone is read-only, so its packages cannot be installed; " +
+  "ask its owner to run ./flotilla install:page, or work in a clone of your own";
 
 /** @param {() => Promise<void>} work */
 export async function withInstallLock(work) {
-  mkdirSync(pathOf(".cache"), { recursive: true });
-  if (!tryLock()) {
-    console.error("Waiting for another command to install the packages…");
-    while (!tryLock()) await delay(TOUCH_MS);
-  }
+  await takeLock().catch((error) => {
+    throw ["EACCES", "EPERM", "EROFS"].includes(error.code) ? new Error(READ_ONLY) : error;
+  });
   const timer = setInterval(() => utimesSync(LOCK, new Date(), new Date()), TOUCH_MS);
   try {
     await work();
@@ -25,6 +25,13 @@ export async function withInstallLock(work) {
     clearInterval(timer);
     rmSync(LOCK, { recursive: true, force: true });
   }
+}
+
+async function takeLock() {
+  mkdirSync(pathOf(".cache"), { recursive: true });
+  if (tryLock()) return;
+  console.error("Waiting for another command to install the packages…");
+  while (!tryLock()) await delay(TOUCH_MS);
 }
 
 function tryLock() {

@@ -3,9 +3,9 @@
 
 import { onEndSignal } from "../signals/end_signals.js";
 import { openBrowser } from "./open_browser.js";
-import { isCheckout, SITE } from "../project.js";
+import { isCheckout } from "../project.js";
 import { defineCommand, parseCommand } from "../flags/flags.js";
-import { HOST, listen, PORTS } from "./serve.js";
+import { HOST, listen, PORTS, requireFreePort } from "./serve.js";
 import { siteServer } from "./site_server.js";
 import { requireSite } from "./require_site.js";
 import { typedCommand } from "../flags/typed_command.js";
@@ -34,8 +34,8 @@ export const COMMAND = defineCommand({
  */
 export async function main(args) {
   const { flags } = parseCommand(COMMAND, args);
-  requireSite();
-  const server = siteServer(SITE, { host: flags.host, command: typedCommand(), offlineCopy: true });
+  await requireFreePort(flags.port, flags.host);
+  const server = siteServer(requireSite(), { host: flags.host, command: typedCommand(), offlineCopy: true });
   const url = await listen(server, flags.port, flags.host);
   console.log(`Flotilla: ${url}`);
   if (isCheckout) {

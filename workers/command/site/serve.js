@@ -1,6 +1,8 @@
 // @ts-check
 // Opens a server's port, or says in one line why that is not possible.
 
+import { createServer } from "node:http";
+
 /** Where the page is served unless another address is named. */
 export const HOST = "127.0.0.1";
 export const PORTS = /** @type {const} */ ([0, 65_535]);
@@ -26,6 +28,18 @@ export function listen(server, port, host) {
       resolve(`http://${name}:${address.port}/`);
     });
   });
+}
+
+/**
+ * Throws as `listen` would, so that a command finds its port taken before it spends time on a build.
+ *
+ * @param {number} port
+ * @param {string} host
+ */
+export async function requireFreePort(port, host) {
+  const server = createServer();
+  await listen(server, port, host);
+  await new Promise((resolve) => server.close(resolve).closeAllConnections());
 }
 
 /**

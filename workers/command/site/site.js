@@ -2,12 +2,12 @@
 // `flotilla site DIR`: the built site as a folder for any static host.
 
 import { createHash } from "node:crypto";
-import { appendFile, cp, readdir, readFile, writeFile } from "node:fs/promises";
+import { appendFile, readdir, readFile, writeFile } from "node:fs/promises";
 import { join, relative, resolve } from "node:path";
-import { SITE } from "../project.js";
 import { defineCommand, expect, parseCommand } from "../flags/flags.js";
 import { typedCommand } from "../flags/typed_command.js";
 import { publicGitUrl, withProgram } from "./page_head.js";
+import { writeSite } from "./site_files.js";
 import { headersFile } from "./site_headers.js";
 import { requireSite } from "./require_site.js";
 
@@ -52,8 +52,7 @@ export async function main(args) {
   });
   // Files of an older version would stay for ever.
   if (inside.length > 0) throw new Error(`${dir} is not empty; name a new folder`);
-  requireSite();
-  await cp(SITE, target, { recursive: true });
+  writeSite(target, requireSite());
   await writeFile(join(target, "_headers"), headersFile(path));
   if (origin) await writeAddresses(target, base);
   if (gitUrl !== null) await writeSource(target, gitUrl);

@@ -1,12 +1,11 @@
 // @ts-check
-// A static host for the built site. It lists the site's files when it starts, and looks each request up in
-// that list, so no request is ever turned into a file path.
+// A static host for one version of the built site. It serves from memory, so no request is ever turned into a
+// file path.
 
-import { createReadStream, readdirSync } from "node:fs";
-import { readFile, stat } from "node:fs/promises";
+import { Buffer } from "node:buffer";
+import { createHash } from "node:crypto";
 import { createServer } from "node:http";
-import { extname, join } from "node:path";
-import { pipeline } from "node:stream/promises";
+import { extname } from "node:path";
 import { refused, sendRefusal } from "../../routes/admit.js";
 import { dispatcher } from "../../routes/dispatch.js";
 import { ROUTES } from "../../routes/routes.js";
@@ -36,7 +35,7 @@ const MEDIA_TYPES = {
  */
 
 /**
- * @param {string} folder
+ * @param {import("./site_files.js").Site} site
  * @param {object} [options]
  * @param {string} [options.host] where the server will listen
  * @param {string} [options.command] what runs Flotilla on this machine, for the commands that the page prints
@@ -45,8 +44,9 @@ const MEDIA_TYPES = {
  * @param {(name: string, request: Request, response: Response) => unknown} [options.handle] answers those
  * @returns {import("node:http").Server} not listening yet
  */
-export function siteServer(folder, { host = HOST, command, offlineCopy = false, routes = [], handle } = {}) {
-  const files = new Map(filesIn(folder, "/"));
+export function siteServer(site, { host = HOST, command, offlineCopy = false, routes = [], handle } = {}) {
+  // The command may hold a path, which is of no use on another machine.
+  const files = command !== undefined && host === HOST ? withCommand(site, command) : site;
   /** @param {import("../../routes/dispatch.js").Exchange} exchange */
   const answer = ({ name, path, request, response }) => {
     if (name !== "file") return handle?.(name, request, response);
@@ -55,63 +55,40 @@ export function siteServer(folder, { host = HOST, command, offlineCopy = false, 
       const last = encodeURIComponent(path.slice(path.lastIndexOf("/") + 1));
       return void response.writeHead(301, { Location: `./${last}/` }).end();
     }
-    const file = files.get(path.endsWith("/") ? `${path}index.html` : path);
-    // The command may hold a path, which is of no use on another machine.
-    const isOwnPage = command !== undefined && host === HOST && file === files.get("/index.html");
-    return isOwnPage && file
-      ? sendPage(response, { path, file, command })
-      : sendFile(request, response, { path, file });
+    const file = path.endsWith("/") ? `${path}index.html` : path;
+    const content = files.get(file);
+    if (content === undefined) return sendRefusal(response, refused(404, "There is no such file."));
+    return sendFile(request, response, { file, content });
   };
   const policy = () => ({ listenHost: host });
   return createServer(dispatcher([...routes, ...ROUTES.site], { handle: answer, policy }));
 }
 
 /**
- * Symbolic links are left out: they could lead out of the folder.
- *
- * @param {string} folder
- * @param {string} path the folder's path in a URL
- * @returns {[path: string, file: string][]}
+ * @param {import("./site_files.js").Site} site
+ * @param {string} command
  */
-function filesIn(folder, path) {
-  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    const file = join(folder, entry.name);
-    if (entry.isDirectory()) return filesIn(file, `${path}${entry.name}/`);
-    return entry.isFile() ? [[path + entry.name, file]] : [];
-  });
-}
-
-/**
- * @param {Response} response
- * @param {{ path: string, file: string, command: string }} page
- */
-async function sendPage(response, { path, file, command }) {
-  const html = withProgram(await readFile(file, "utf8"), { command });
-  response.writeHead(200, { ...headersOf(path), "Content-Type": MEDIA_TYPES[".html"] }).end(html);
+function withCommand(site, command) {
+  const page = site.get("/index.html");
+  if (page === undefined) return site;
+  const html = withProgram(page.toString(), { command });
+  return new Map(site).set("/index.html", Buffer.from(html));
 }
 
 /**
  * @param {Request} request
  * @param {Response} response
- * @param {{ path: string, file: string | undefined }} wanted
+ * @param {{ file: string, content: Buffer }} found
  */
-async function sendFile(request, response, { path, file }) {
-  // In a clone, another build may have replaced the listed file.
-  const found = file === undefined ? null : await stat(file).catch(() => null);
-  if (file === undefined || found === null) {
-    return sendRefusal(response, refused(404, "There is no such file."));
-  }
-  const modified = found.mtime.toUTCString();
-  const headers = { ...headersOf(path), "Last-Modified": modified };
-  if (request.headers["if-modified-since"] === modified) {
-    response.writeHead(304, headers).end();
-    return;
-  }
+function sendFile(request, response, { file, content }) {
+  // The tag depends on the content alone, so it holds across restarts, rebuilds and upgrades.
+  const tag = `"${createHash("sha256").update(content).digest("base64url")}"`;
+  const headers = { ...headersOf(file), ETag: tag };
+  if (request.headers["if-none-match"]?.includes(tag)) return void response.writeHead(304, headers).end();
   response.writeHead(200, {
     ...headers,
     "Content-Type": MEDIA_TYPES[extname(file)] ?? "application/octet-stream",
-    "Content-Length": found.size,
+    "Content-Length": content.length,
   });
-  if (request.method === "HEAD") response.end();
-  else await pipeline(createReadStream(file), response);
+  response.end(request.method === "HEAD" ? undefined : content);
 }

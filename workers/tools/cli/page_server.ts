@@ -3,7 +3,8 @@
 
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { viteArguments } from "../../command/commands.js";
-import { isCheckout, pathOf, SITE } from "../../command/project.js";
+import { isCheckout, pathOf } from "../../command/project.js";
+import { requireSite } from "../../command/site/require_site.js";
 import { HOST, listen } from "../../command/site/serve.js";
 import { siteServer } from "../../command/site/site_server.js";
 import { withNotices } from "../../deno/process/notices.ts";
@@ -19,7 +20,7 @@ export interface ServedPage {
 export async function servePage(served: string): Promise<ServedPage> {
   if (served !== "") return { url: served.endsWith("/") ? served : `${served}/`, close: () => {} };
   if (isCheckout) return await withNotices(serveSources(), () => "the page's server to start");
-  const server = siteServer(SITE, { command: FLOTILLA });
+  const server = siteServer(requireSite(), { command: FLOTILLA });
   return { url: await listen(server, 0, HOST), close: () => server.close().closeAllConnections() };
 }
 

@@ -2,8 +2,7 @@
 
 import { basename } from "node:path";
 import process from "node:process";
-import { SITE } from "../../command/project.js";
-import { hasSite } from "../../command/site/require_site.js";
+import { builtSite } from "../../command/site/require_site.js";
 import { siteServer } from "../../command/site/site_server.js";
 import { HOST, listen } from "../../command/site/serve.js";
 import { routes } from "../../routes/admit.js";
@@ -18,12 +17,13 @@ export async function serveFile(
   path: string,
   pageName: "run" | "logs" | "incidents",
 ): Promise<string | null> {
-  if (!hasSite()) return null;
+  const site = builtSite();
+  if (site === null) return null;
   const name = basename(path);
   const bytes = Deno.readFileSync(path);
   const type = pageName === "logs" ? "application/octet-stream" : "application/json";
   const headers = { "Content-Type": type, "Cache-Control": "no-store", "X-Content-Type-Options": "nosniff" };
-  const server = siteServer(SITE, {
+  const server = siteServer(site, {
     routes: routes([["report", `/runs/${name}`, "GET", "own", "cors"]]),
     handle: (_name, _request, response) => response.writeHead(200, headers).end(bytes),
   });

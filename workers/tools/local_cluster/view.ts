@@ -16,6 +16,8 @@ export async function viewCluster(addresses: readonly string[], opensPage: boole
   const endpoints = readClientUrls(addresses.join() || "localhost")?.slice(0, MEMBER_COUNT_MAX);
   if (endpoints === undefined) throw new UsageError("view takes client addresses, such as localhost:2379");
   const served = await servePage("");
+  // The server has said why it could not start.
+  if (!URL.canParse(served.url)) return 1;
   const page = new PageControl(viewOf(endpoints), () => Promise.resolve(served));
   console.log(`Live view: ${page.url}\nCtrl-C closes it. The members keep running.`);
   if (opensPage) openBrowser(page.url);

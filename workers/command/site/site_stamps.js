@@ -2,8 +2,9 @@
 // Checks whether the site in dist/ is up to date. Its build also reads files that nothing imports, such as a new
 // lesson, so whole folders are stamped.
 
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
-import { manifestPath, ROOT, stampOf } from "./stamps.js";
+import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { readSite } from "./site_files.js";
+import { manifestPath, ROOT, stampOf } from "../stamps.js";
 
 /** All that the page may import (tests/boundaries_test.ts), and what builds it. */
 const SOURCES = [
@@ -15,18 +16,44 @@ const IGNORED = /^extras\/\w+\/(tools|tests)$|\/README\.md$|\/\.DS_Store$|\.sw[a
 const MANIFEST = manifestPath("site");
 
 export function siteUpToDate() {
-  return existsSync(MANIFEST) && readFileSync(MANIFEST, "utf8") === manifestWith(SOURCES.flatMap(stampsIn));
+  return validManifest() !== null;
+}
+
+/** @returns {import("./site_files.js").Site | null} null unless dist/ was up to date throughout the reading */
+export function readUpToDateSite() {
+  const manifest = validManifest();
+  if (manifest === null) return null;
+  try {
+    const site = readSite(`${ROOT}dist`);
+    return validManifest() === manifest ? site : null;
+  } catch {
+    // A build has begun to empty the folder.
+    return null;
+  }
 }
 
 /**
  * The sources are stamped first, so that an edit during the build outdates its result.
  *
- * @param {() => Promise<unknown>} build
+ * @template Result
+ * @param {() => Promise<Result>} build
  */
 export async function recordSiteBuild(build) {
   const sourceStamps = SOURCES.flatMap(stampsIn);
-  await build();
+  const result = await build();
   writeFileSync(MANIFEST, manifestWith(sourceStamps));
+  return result;
+}
+
+/** The last build's manifest, if it still describes the sources and dist/. */
+function validManifest() {
+  try {
+    const manifest = readFileSync(MANIFEST, "utf8");
+    return manifest === manifestWith(SOURCES.flatMap(stampsIn)) ? manifest : null;
+  } catch {
+    // There is no build yet, or a file has just been removed.
+    return null;
+  }
 }
 
 /** @param {readonly string[]} sourceStamps */
