@@ -17,7 +17,7 @@ const WATCH_PARTS = [
   [".centre > .state", 0.8, 0.28],
   [".stage", 0.12, 0.2],
   [".matrix .drawing", 0.5, -0.08],
-  [".actions", 0.08, 0.5],
+  ["[data-tool=write]", -0.3, 0.5],
   [".side", 0.52, 0.04],
   ["footer.time", 0.91, 0.5],
 ];
@@ -51,32 +51,39 @@ export async function recordLesson(browser: Browser, url: string): Promise<void>
 }
 
 export async function recordWatch(browser: Browser, url: string): Promise<void> {
-  const page = await newPage(browser);
-  await page.goto(url);
-  await page.locator("[data-role=leader]").first().waitFor();
-  await page.waitForFunction(() => flotilla.members().filter(({ joined }) => joined === 3).length === 3);
-  const leader = await page.evaluate(() => flotilla.put("x", "1").then(() => flotilla.leader()));
-  await page.keyboard.press("i");
-  await page.locator("[data-tool=write]").click();
-  await page.waitForFunction((old) => ![old, null].includes(flotilla.leader()), leader);
-  await page.locator("[data-tool=write]").click();
-  await page.locator(".stage").getByText("x is 3").nth(1).waitFor();
-  await page.mouse.move(0, 0);
-  await page.evaluate(numberParts, WATCH_PARTS);
-  await save("watch", page);
+  for (const [query, suffix] of LANGUAGES) {
+    const page = await newPage(browser);
+    await page.goto(`${url}${query}`);
+    await page.locator("[data-role=leader]").first().waitFor();
+    await page.waitForFunction(() => flotilla.members().filter(({ joined }) => joined === 3).length === 3);
+    const leader = await page.evaluate(() => flotilla.put("x", "1").then(() => flotilla.leader()));
+    await page.keyboard.press("i");
+    await page.locator("[data-tool=write]").click();
+    await page.waitForFunction((old) => ![old, null].includes(flotilla.leader()), leader);
+    await page.locator("[data-tool=write]").click();
+    await page.locator(".stage").getByText(/^x\D+3$/).nth(1).waitFor();
+    await page.mouse.move(0, 0);
+    await page.evaluate(numberParts, WATCH_PARTS);
+    await save(`watch${suffix}`, page);
+    await page.close();
+  }
 }
 
 export async function recordTiming(browser: Browser, url: string): Promise<void> {
-  const page = await newPage(browser, 800);
-  await page.goto(`${url}#/run?s=1&n=5`);
-  await page.locator("[data-tool=timing]").click();
-  for (const roundTripMs of [24, 100]) {
-    await page.evaluate((change) => flotilla.timing(change), { roundTripMs });
-    await page.getByRole("button", { name: "Crash the leader 100 times" }).click();
-    await page.locator("[data-experiment=latest]", { hasText: /^A new leader/ }).waitFor();
+  for (const [query, suffix] of LANGUAGES) {
+    const page = await newPage(browser, 800);
+    await page.goto(`${url}${query}#/run?s=1&n=5`);
+    await page.locator("[data-tool=timing]").click();
+    for (const roundTripMs of [24, 100]) {
+      await page.evaluate((change) => flotilla.timing(change), { roundTripMs });
+      await page.getByRole("button", { name: /100 (times|次)/ }).click();
+      await page.locator("[data-experiment=latest]", { hasText: /^A new leader|^[^：]*后选出新领导者/ })
+        .waitFor();
+    }
+    await page.mouse.move(0, 0);
+    await save(`timing${suffix}`, page.locator("[data-timing]"));
+    await page.close();
   }
-  await page.mouse.move(0, 0);
-  await save("timing", page.locator("[data-timing]"));
 }
 
 function numberParts(parts): void {
