@@ -17,7 +17,7 @@ const COMMAND = defineCommand({
   name: "./flotilla test",
   usage: ["[all | gate | soak | TIER] [FEATURE | GROUP | FILE | FOLDER …] [FLAGS]"],
   about:
-    `Without arguments: format, lint, types, the in-process tests and the smoke tests. This needs only Node.
+    `Without arguments: format, lint, types, the in-process tests and the smoke tests. This needs only Node or Deno.
   all      adds the slow searches and the end-to-end tests; ${INSTALL_COMMAND} installs what they need
   gate     those of them that CI runs on every change: all but those in tests/runner/nightly.ts
   TIER     one part of all: quick, slow, e2e

@@ -4,7 +4,7 @@
 import { spawnSync } from "node:child_process";
 import { bundleUpToDate } from "./stamps.js";
 import { COMMAND_NAMES, commandNamed } from "./commands.js";
-import { isCheckout, pathOf } from "./project.js";
+import { isCheckout, isDeno, pathOf } from "./project.js";
 
 /**
  * Everything between `deno run` and the user's arguments.
@@ -79,7 +79,7 @@ function makeBundle(name, deno) {
   ];
   const cwd = pathOf("");
   // spawnSync reads the whole environment, which a subcommand that starts another may not do.
-  const { stdout } = "Deno" in globalThis
+  const { stdout } = isDeno
     ? new Deno.Command(deno, { args, cwd, stderr: "inherit" }).outputSync()
     : spawnSync(deno, args, { cwd, stdio: ["ignore", "pipe", "inherit"] });
   if (!stdout?.length) throw new Error(`${deno} could not bundle ${name}`);

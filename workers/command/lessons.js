@@ -3,11 +3,10 @@
 
 import { TASKS } from "./commands.js";
 import { defineCommand, parseCommand } from "./flags/flags.js";
-import { IN_CLONE, typedCommand } from "./flags/typed_command.js";
+import { startCommand } from "./flags/typed_command.js";
 import { launchTask } from "./launch.js";
 
-const START = typedCommand() === IN_CLONE ? "npm start" : `${typedCommand()} dev`;
-const COURSE = `To take the lessons, run \`${START}\` and open http://localhost:5173/#/learn`;
+const COURSE = `To take the lessons, run \`${startCommand()}\` and open http://localhost:5173/#/learn`;
 
 export const COMMAND = defineCommand({
   name: "./flotilla lessons",

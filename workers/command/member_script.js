@@ -5,11 +5,12 @@
 import process from "node:process";
 import { commandBesideEtcd } from "./flags/typed_command.js";
 import { prepare, shellScript } from "./launch.js";
+import { isDeno } from "./project.js";
 
 const isFlotilla = process.argv[2] === "flotilla";
 
 try {
-  if ("Deno" in globalThis) await import("./install/require_deno.js");
+  if (isDeno) await import("./install/require_deno.js");
   const member = prepare("member", []);
   if (!isFlotilla) member.env.FLOTILLA_COMMAND = commandBesideEtcd();
   // The member outlives its shell, even one that another subcommand has started.

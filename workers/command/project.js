@@ -14,8 +14,14 @@ export function pathOf(path) {
 /** A checkout runs its sources; the package has them bundled in `lib/`. */
 export const isCheckout = existsSync(pathOf("deno.json"));
 
+/** Whether Deno runs the launcher, and not Node. */
+export const isDeno = "Deno" in globalThis;
+
+/** What `./flotilla` and bin/etcd run with Deno. Their parent is the user's shell, and no task runner. */
+const SCRIPT_ENTRIES = /\/(without_node|member_script)\.js$/;
+
 /** Whether a task of deno.json started the launcher. */
-export const isTask = isCheckout && "Deno" in globalThis;
+export const isTask = isCheckout && isDeno && !SCRIPT_ENTRIES.test(Deno.mainModule);
 
 /** The built site. */
 export const SITE = pathOf("dist");

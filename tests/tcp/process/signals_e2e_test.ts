@@ -9,11 +9,19 @@ import { eventually, MemberProcess } from "#workers/tools/local_members/member_p
 import { freePortRange } from "#workers/tools/local_members/ports.ts";
 import { put } from "../../join/terminal.ts";
 import { type Bench, LINUX, toolTest, withBench } from "../../support/tools.ts";
+import { pathWithOnlyDeno } from "../../support/without_node.ts";
 
 const PORT = freePortRange(2);
 const INSTALLED = ["node", pathOf("bin/flotilla.cjs"), "member"];
+const FOLDER = Deno.makeTempDirSync();
+Deno.test.afterAll(() => Deno.remove(FOLDER, { recursive: true }));
+const ONLY_DENO = ["env", `PATH=${pathWithOnlyDeno(FOLDER)}`];
 const WAYS = {
   "./flotilla member": { words: [pathOf("flotilla"), "member"], hasParent: false },
+  "./flotilla member with only Deno": {
+    words: [...ONLY_DENO, pathOf("flotilla"), "member"],
+    hasParent: false,
+  },
   "bin/etcd": { words: [pathOf("bin/etcd")], hasParent: false },
   "the installed command": { words: INSTALLED, hasParent: true },
   "deno task member": { words: [Deno.execPath(), "task", "member"], hasParent: true },
@@ -72,7 +80,7 @@ for (const [way, { words, hasParent }] of Object.entries(WAYS)) {
 
       await member.says(/received SIG(INT|TERM), stopping[^]*To start over/);
       await member.ends();
-      if (way === "./flotilla member") assert.match(member.text(), / \.\/flotilla member --data-dir/);
+      if (way.startsWith("./flotilla")) assert.match(member.text(), / \.\/flotilla member --data-dir/);
     }
   });
 

@@ -5,7 +5,7 @@ import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import process from "node:process";
 import { findOnPath } from "../install/find_deno.js";
-import { isCheckout, isTask, pathOf } from "../project.js";
+import { isCheckout, isDeno, isTask, pathOf } from "../project.js";
 
 const IS_WINDOWS = process.platform === "win32";
 /** The command in the root of a clone. */
@@ -19,15 +19,22 @@ export function typedCommand() {
   if (isCheckout) return commandIn(process.cwd(), hasDeno ? "deno task" : IN_CLONE);
   if (process.env.npm_command === "exec") return "npx flotilla";
   if (findOnPath("flotilla") !== null) return "flotilla";
-  return byNode();
+  return byRuntime();
 }
 
 /** For the hints of bin/etcd. Never `deno task`, whose member would look for its data in the clone's root. */
 export function commandBesideEtcd() {
   // Another subcommand has started this member.
   if (process.env.FLOTILLA_COMMAND) return process.env.FLOTILLA_COMMAND;
-  if (!("Deno" in globalThis)) return typedCommand();
-  return `${quote(process.execPath)} run --no-config -RE --allow-run ${quote(pathOf("bin/flotilla.cjs"))}`;
+  // A service may have its Deno only in $DENO, and the package's `flotilla` needs Node.
+  const findsRuntime = !isDeno || (isCheckout && findOnPath("deno") !== null);
+  return findsRuntime ? typedCommand() : byRuntime();
+}
+
+/** What starts the development server in a clone. */
+export function startCommand() {
+  const command = typedCommand();
+  return command === IN_CLONE && !isDeno ? "npm start" : `${command} dev`;
 }
 
 /**
@@ -39,7 +46,7 @@ export function commandBesideEtcd() {
 export function commandIn(folder, command) {
   if (command === IN_CLONE && resolve(folder) !== resolve(pathOf(""))) {
     // PowerShell does not run a quoted path.
-    return IS_WINDOWS ? byNode() : quote(pathOf("flotilla"));
+    return IS_WINDOWS ? byRuntime() : quote(pathOf("flotilla"));
   }
   if (!command.endsWith(" task") || nearestProject(resolve(folder)) === resolve(pathOf(""))) return command;
   return `${command} --config ${quote(pathOf("deno.json"))}`;
@@ -55,8 +62,10 @@ export function quote(word) {
   return IS_WINDOWS ? `"${word}"` : `'${word.replaceAll("'", "'\\''")}'`;
 }
 
-function byNode() {
-  return `node ${quote(pathOf("bin/flotilla.cjs"))}`;
+function byRuntime() {
+  if (!isDeno) return `node ${quote(pathOf("bin/flotilla.cjs"))}`;
+  const deno = findOnPath("deno") === null ? quote(process.execPath) : "deno";
+  return `${deno} run --no-config -A ${quote(pathOf("bin/without_node.js"))}`;
 }
 
 /**

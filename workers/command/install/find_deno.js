@@ -6,6 +6,7 @@ import { statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { delimiter, join } from "node:path";
 import process from "node:process";
+import { isDeno } from "../project.js";
 import { LIBC, PLATFORM } from "./platform.js";
 import { denoVersionProblem } from "./runtimes.js";
 
@@ -18,7 +19,7 @@ const EXECUTABLE = process.platform === "win32" ? "deno.exe" : "deno";
  * @throws {Error} with what to install
  */
 export function findDeno() {
-  if ("Deno" in globalThis) return process.execPath;
+  if (isDeno) return process.execPath;
   const packaged = process.env.DENO ? null : packagedDeno();
   if (packaged !== null) return packaged;
   const external = externalDeno();

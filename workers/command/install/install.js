@@ -1,7 +1,7 @@
 // @ts-check
 // `install.js page|tests` installs a git clone's packages from its lockfiles; "tests" adds the test tools.
-// npm does that wherever it can, so that its registry, proxy, CA and login apply. Under `deno task` (`isTask`),
-// Deno does it, unless npm has made node_modules. Each installer leaves a file (`NPM_RECORD`, `DENO_RECORD`), by
+// npm does that wherever it can, so that its registry, proxy, CA and login apply. A launcher that runs
+// under Deno uses `deno install`, unless npm has made node_modules. Each installer leaves a file (`NPM_RECORD`, `DENO_RECORD`), by
 // which packages.js recognises a complete install.
 
 import { spawn } from "node:child_process";
@@ -20,7 +20,7 @@ import {
   NPM_RECORD,
   uninstalledPaths,
 } from "./packages.js";
-import { isTask, pathOf } from "../project.js";
+import { isDeno, pathOf } from "../project.js";
 
 const NPM_FLAGS = [
   // By default, npm retries in silence for 70 seconds.
@@ -65,12 +65,12 @@ async function install(group) {
   // A command that started at the same time may have done it.
   if (hasPackages(group)) return;
   if (await adoptDenoInstall()) return;
-  const prefersNpm = !isTask || existsSync(NPM_RECORD);
+  const prefersNpm = !isDeno || existsSync(NPM_RECORD);
   if (!prefersNpm || findOnPath("npm") === null) return await installWithDeno(findDeno());
   await installWithNpm(group);
   if (hasPackages(group)) return;
   // npm installs for Node's processor. Under emulation, as with Rosetta, Deno can be built for another one.
-  if (isTask) return await installWithDeno(findDeno());
+  if (isDeno) return await installWithDeno(findDeno());
   throw new Error("npm left out a package for this system, as it does when that download fails; try again");
 }
 
@@ -83,7 +83,7 @@ async function install(group) {
 async function adoptDenoInstall() {
   if (existsSync(NPM_RECORD) || !existsSync(pathOf("node_modules/.deno"))) return false;
   if (hasLinkedLayout()) return false;
-  const deno = isTask ? process.execPath : externalDeno();
+  const deno = isDeno ? process.execPath : externalDeno();
   if (deno === null) return false;
   const { code } = await run(deno, ["install", "--cached-only"]);
   if (code !== 0) return false;

@@ -1,13 +1,13 @@
 // @ts-check
 // Notices that a git clone's packages are missing or outdated, and has install.js install them. It accepts a
-// complete install by npm or by Deno. It runs under Node, or under Deno after `deno task` (`isTask`).
+// complete install by npm or by Deno. It runs under Node or under Deno.
 
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import process from "node:process";
 import { externalDeno } from "./find_deno.js";
 import { LIBC, PLATFORM } from "./platform.js";
-import { isCheckout, isTask, pathOf } from "../project.js";
+import { isCheckout, isDeno, pathOf } from "../project.js";
 
 /**
  * "page" is what the page and the subcommands need. "tests" adds the test tools, which are half of the download.
@@ -42,7 +42,7 @@ const INSTALLER_PERMISSIONS = ["-RE", "--allow-run", "--allow-write=node_modules
  */
 export function requirePackages(group) {
   if (!isCheckout || hasPackages(group)) return;
-  const runtimeArgs = isTask ? ["run", "--no-config", ...INSTALLER_PERMISSIONS] : [];
+  const runtimeArgs = isDeno ? ["run", "--no-config", ...INSTALLER_PERMISSIONS] : [];
   const { status } = spawnSync(process.execPath, [
     ...runtimeArgs,
     "workers/command/install/install.js",
@@ -112,7 +112,7 @@ function isNeeded({ path, entry, group }) {
 
 /** Whether Deno is available without its npm package. */
 function hasOtherDeno() {
-  return isTask || externalDeno() !== null;
+  return isDeno || externalDeno() !== null;
 }
 
 /** @param {Locked} entry */

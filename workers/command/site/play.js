@@ -8,7 +8,7 @@ import { defineCommand, parseCommand } from "../flags/flags.js";
 import { HOST, listen, PORTS, requireFreePort } from "./serve.js";
 import { siteServer } from "./site_server.js";
 import { requireSite } from "./require_site.js";
-import { typedCommand } from "../flags/typed_command.js";
+import { startCommand, typedCommand } from "../flags/typed_command.js";
 
 /** The port is fixed because browser storage, which holds the saved cluster, is per origin. */
 const PORT = 5380;
@@ -39,7 +39,9 @@ export async function main(args) {
   const url = await listen(server, flags.port, flags.host);
   console.log(`Flotilla: ${url}`);
   if (isCheckout) {
-    console.log("`npm start` has another address, so it keeps its own clusters and lesson progress.");
+    console.log(
+      `\`${startCommand()}\` has another address, so it keeps its own clusters and lesson progress.`,
+    );
   }
   if (!flags["no-open"]) openBrowser(url);
   await new Promise((resolve) => onEndSignal(resolve));
