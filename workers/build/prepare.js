@@ -6,6 +6,7 @@ import "../../bin/node_version.cjs";
 import { existsSync, realpathSync } from "node:fs";
 import process from "node:process";
 import { pathOf } from "../command/project.js";
+import { stripManifest } from "./packed_manifest.js";
 
 // For a Git URL, npm runs this twice. The first time, with this variable, it only installs the build tools.
 if (process.env._PACOTE_NO_PREPARE_) process.exit(0);
@@ -22,6 +23,13 @@ const { build } = await import("vite");
 const quiet = { rolldownOptions: { checks: { pluginTimings: false } } };
 await build({ configFile: pathOf("vite.config.ts"), logLevel: "warn", build: quiet });
 await build({ configFile: pathOf("workers/build/members.config.ts"), build: quiet });
+if (isPacking()) stripManifest();
+
+/** With --ignore-scripts, npm 10 runs `prepare` all the same, but not `postpack`. */
+function isPacking() {
+  const { npm_command: command = "", npm_config_ignore_scripts: ignoresScripts } = process.env;
+  return ["pack", "publish"].includes(command) && ignoresScripts !== "true";
+}
 
 /** The second time for a Git URL has the same command, but npm's project is then the user's, and not this one. */
 function isInstallInOwnClone() {

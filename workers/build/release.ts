@@ -8,10 +8,13 @@ import { gzipSync } from "node:zlib";
 import { fileURLToPath } from "node:url";
 
 import { tar, type TarFile } from "#core/base/tar.ts";
+import { packedManifest } from "./packed_manifest.js";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const USAGE = "usage: ./flotilla release [VERSION]";
 const CHANGES = `${ROOT}CHANGELOG.md`;
+/** Their install command names the package file, since a pattern would also match that of an older version. */
+const READMES = [`${ROOT}README.md`, `${ROOT}README.zh.md`];
 const OUT = `${ROOT}release`;
 const SAMPLES = "tests/run/samples";
 
@@ -36,8 +39,8 @@ async function main([version, ...others]: readonly string[]): Promise<void> {
 }
 
 /**
- * Writes the samples of a new format of runs, sets the version in package.json and its lockfile, renames the
- * changelog's "Next" section, and commits.
+ * Writes the samples of a new format of runs, sets the version in package.json, its lockfile and the READMEs,
+ * renames the changelog's "Next" section, and commits.
  */
 async function setVersion(version: string): Promise<void> {
   const path = `${ROOT}package.json`;
@@ -52,14 +55,20 @@ async function setVersion(version: string): Promise<void> {
   lockfile.version = version;
   lockfile.packages[""].version = version;
   await Deno.writeTextFile(`${ROOT}package-lock.json`, `${JSON.stringify(lockfile, null, 2)}\n`);
+  for (const readme of READMES) {
+    const before = await Deno.readTextFile(readme);
+    await Deno.writeTextFile(readme, before.replace(/flotilla-\S+\.tgz/, `flotilla-${version}.tgz`));
+  }
   await Deno.writeTextFile(CHANGES, changes.replace(/^## Next\n/m, `## ${version}\n`));
   await run(ROOT, "git", "commit", "-qam", `Release ${version}`);
 }
 
 async function release(source: string): Promise<void> {
-  const { version } = JSON.parse(await Deno.readTextFile(`${source}/package.json`));
+  const manifest = await Deno.readTextFile(`${source}/package.json`);
+  const { version } = JSON.parse(manifest);
   const notes = changesOf(await Deno.readTextFile(`${source}/CHANGELOG.md`), version);
   await run(source, "node", "workers/build/prepare.js");
+  await Deno.writeTextFile(`${source}/package.json`, packedManifest(manifest));
   await Deno.remove(OUT, { recursive: true }).catch(() => {});
   await Deno.mkdir(OUT);
   await run(source, "npm", "pack", "--ignore-scripts", "--silent", "--pack-destination", OUT);

@@ -2,6 +2,7 @@
 // Finds a subcommand or a task in the table (commands.js), and runs it. Exit codes: 0 done, 1 failed, 2 not
 // understood. Node takes several milliseconds for each module, so a command imports only what it needs.
 
+import { existsSync } from "node:fs";
 import { COMMANDS, LAUNCHER_COMMANDS, TASKS } from "./commands.js";
 import { isCheckout, pathOf, version } from "./project.js";
 
@@ -35,6 +36,7 @@ async function dispatch(name, args, { asTask }) {
   const task = isCheckout ? rowIn(TASKS, name) : undefined;
   const inLauncher = asTask && task ? undefined : rowIn(LAUNCHER_COMMANDS, name);
   const entry = inLauncher?.entry ?? task?.entry;
+  if (entry !== undefined || rowIn(COMMANDS, name)) requireBuild();
   if (entry !== undefined) {
     const { asksForHelp, helpOf } = await import("./flags/flags.js");
     const { COMMAND, main } = await import(new URL(`../../${entry}`, import.meta.url).href);
@@ -51,6 +53,12 @@ async function dispatch(name, args, { asTask }) {
   // `flotilla --port 8000` is `flotilla play --port 8000`.
   if (name.startsWith("-")) return await dispatch("play", [name, ...args], { asTask });
   throw unknownSubcommand(name);
+}
+
+/** With `ignore-scripts`, npm packs a Git URL without building it, and does not say so. */
+function requireBuild() {
+  if (isCheckout || existsSync(pathOf("lib"))) return;
+  throw new Error("npm did not build this package; pack and install it again, with --ignore-scripts=false");
 }
 
 /**

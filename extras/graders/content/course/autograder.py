@@ -5,7 +5,10 @@ import os
 import subprocess
 from pathlib import Path
 
-INSTALL = 'npm install --global "$(npm pack --silent --allow-git=all PACKAGE)"'
+INSTALL = """set -e
+packed=$(mktemp -d)
+npm pack --quiet --allow-git=all --pack-destination "$packed" PACKAGE
+npm install --global "$packed"/*.tgz"""
 subprocess.run(INSTALL, shell=True, check=True)
 # As root, the judge can keep the hand-in from this folder and from the network.
 AS_ROOT = [] if os.geteuid() == 0 else ["sudo", "--preserve-env", "env", f"PATH={os.environ['PATH']}"]

@@ -14,7 +14,8 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version: stable
-      - run: npm install --global "$(npm pack --silent --allow-git=all PACKAGE)"
+      - run: npm pack --quiet --allow-git=all --pack-destination "$RUNNER_TEMP" PACKAGE
+      - run: npm install --global "$RUNNER_TEMP"/flotilla-*.tgz
       - run: flotilla check
       - if: failure()
         uses: actions/upload-artifact@v7

@@ -8,4 +8,6 @@ apt-get install -y nodejs npm "golang-$go-go"
 ln -sf "/usr/lib/go-$go/bin/go" /usr/local/bin/go
 npm install -g node@22 npm@10 # Ubuntu's own are too old for Flotilla.
 hash -r
-npm install -g "$(npm pack --silent --allow-git=all PACKAGE)"
+packed=$(mktemp -d)
+npm pack --quiet --allow-git=all --pack-destination "$packed" PACKAGE
+npm install -g "$packed"/*.tgz
