@@ -3,10 +3,17 @@
 
 import assert from "node:assert/strict";
 import { COMMAND_NAMES } from "#workers/command/commands.js";
+import { version } from "#workers/command/project.js";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { browserTest } from "../support/browser.ts";
 import { singleMemberFlags } from "../support/tools.ts";
-import { followPrintedCommands, install, machine, packageTest } from "./installed_package.ts";
+import {
+  followPrintedCommands,
+  install,
+  installCommands,
+  machine,
+  packageTest,
+} from "./installed_package.ts";
 import { assertServesOnlyTheSite } from "./site_requests.ts";
 
 packageTest("the README's command installs a package with licences and without sources", async () => {
@@ -22,6 +29,37 @@ packageTest("the README's command installs a package with licences and without s
     assert(notices.includes(`## ${name} - `), name);
   }
   assert.match(await machine.run("flotilla sizing 3+2"), /^Survives losing any two members/m);
+});
+
+packageTest("the package has no build script, so npm advises no setting", async () => {
+  const { scripts } = JSON.parse(await machine.run("tar xzOf flotilla-*.tgz package/package.json"));
+
+  assert.deepEqual(Object.keys(scripts).filter((name) => /prepare|pack|install/.test(name)), []);
+  assert.doesNotMatch(await install(), /allow-scripts/);
+});
+
+packageTest("a failed install from Git names its cause, and prints no usage", async () => {
+  for (const readme of ["README.md", "README.zh.md"]) {
+    const commands = installCommands(`git+file://${machine.root}/misspelt`, readme);
+
+    // A shell goes on to the next pasted line.
+    const { code, output } = await machine.start(`set +e; cd $(mktemp -dp .); ${commands}`).ended;
+
+    assert.notEqual(code, 0);
+    assert.match(output, /misspelt' does not appear to be a git repository/);
+    assert.doesNotMatch(output, /usage/i);
+    assert(commands.includes(`/flotilla-${version()}.tgz`), readme);
+  }
+});
+
+packageTest("a package that npm has not built says how to build it", async () => {
+  await machine.run("mkdir unbuilt; tar xzf flotilla-*.tgz -C unbuilt --exclude=package/{lib,dist}");
+
+  for (const words of ["", "sizing", "member"]) {
+    const { output } = await machine.start(`unbuilt/package/bin/flotilla.cjs ${words}`).ended;
+
+    assert.match(output, /^flotilla: npm did not build .* --ignore-scripts=false\n$/);
+  }
 });
 
 packageTest("every installed subcommand starts, and prints no command that needs a clone", async () => {

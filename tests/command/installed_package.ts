@@ -10,15 +10,20 @@ import { UserMachine } from "./user_machine.ts";
 export const ISOLATED = IN_PRIVATE_NETWORK.map((word) => shellWord(word)).join(" ");
 
 export let machine: UserMachine;
-let installing: Promise<unknown> | undefined;
+let installing: Promise<string> | undefined;
 Deno.test.afterAll(() => machine?.bench.dispose());
 
-/** Installs the package once for all tests. */
+/** The README's lines, without the one that starts Flotilla. */
+export function installCommands(gitUrl: string, readme = "README.md"): string {
+  const [lines] = /^.*GIT-URL\n[^]*?(?=^flotilla$)/m.exec(Deno.readTextFileSync(pathOf(readme)))!;
+  return lines.replace("GIT-URL", gitUrl);
+}
+
+/** Installs the package once for all tests, and returns what npm printed. */
 export function install() {
   return installing ??= (async () => {
     machine = new UserMachine();
-    const [command] = /^npm install -g .*GIT-URL.*$/m.exec(Deno.readTextFileSync(pathOf("README.md")))!;
-    await machine.run(command.replace("GIT-URL", await machine.cloneSources()));
+    return await machine.run(installCommands(await machine.cloneSources()));
   })();
 }
 

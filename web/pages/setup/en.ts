@@ -22,7 +22,8 @@ export const setupEn = {
   quick: {
     one: {
       title: "Start one member",
-      text: "It serves etcd’s API on port 2379, and prints the commands to try next.",
+      text:
+        "It serves etcd’s API on port 2379, and prints the commands to try next. With Deno 2.9 or newer, `deno task member` does the same in a clone.",
     },
     three: {
       title: "Add two more",

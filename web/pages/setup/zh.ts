@@ -15,7 +15,8 @@ export const setupZh: SetupStrings = {
   quick: {
     one: {
       title: "启动一个成员",
-      text: "它在 2379 端口提供 etcd 的 API，并给出接下来可以尝试的命令。",
+      text:
+        "它在 2379 端口提供 etcd 的 API，并给出接下来可以尝试的命令。装有 Deno 2.9 或更新版本时，也可以在代码目录里运行 `deno task member`。",
     },
     three: {
       title: "再加入两个成员",

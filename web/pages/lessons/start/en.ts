@@ -46,7 +46,7 @@ export const startEn = {
   real: {
     title: "Do it for real",
     lede:
-      "You need Node and a clone of Flotilla. Stop any members that you started earlier, then run each command in its own terminal. On one machine, the members differ by port.",
+      "You need a clone of Flotilla, and Node or Deno. Stop any members that you started earlier, then run each command in its own terminal. On one machine, the members differ by port.",
     steps: {
       service: () => "Start a single member as the discovery service",
       size: () => "Give the token three slots",

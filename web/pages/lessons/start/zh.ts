@@ -46,7 +46,7 @@ export const startZh: StartStrings = {
   real: {
     title: "在本机动手做",
     lede:
-      "需要 Node。先停掉以前启动的成员，再到 Flotilla 的代码目录里运行，每条命令各用一个终端。成员都在同一台机器上，所以用端口来区分。",
+      "需要 Node 或 Deno。先停掉以前启动的成员，再到 Flotilla 的代码目录里运行，每条命令各用一个终端。成员都在同一台机器上，所以用端口来区分。",
     steps: {
       service: () => "启动一个单独的成员，用作发现服务",
       size: () => "给令牌设 3 个名额",
