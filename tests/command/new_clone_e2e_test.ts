@@ -25,7 +25,9 @@ newCloneTest("each subcommand starts by itself with an empty .cache", async ({ r
   for (const name of names) {
     await test.step(name, async () => {
       for (const way of ["./flotilla", `${DENO} task -q`]) {
-        assert.match(await run(`${FORGET}; ${way} ${name} --help`), /usage|\[flags\]/i);
+        const help = await run(`${FORGET}; ${way} ${name} --help`);
+        assert.match(help, /usage|\[flags\]/i);
+        assert.doesNotMatch(help, /^usage: (flotilla|npm)/m);
         const use = FIRST_USES[name];
         if (use) assert.match(await run(`${way} ${name} ${use[0]}`), use[1]);
       }

@@ -19,7 +19,7 @@ const COMMAND_ROW = /^ {2}(?<name>\S+) +(?<about>.*)/gm;
 /** A row of `ctl --help`: "\tmember add        Adds a member …". */
 const CTL_ROW = /^\t(?<name>[a-z-]+(?: [a-z-]+)?) {2}/gm;
 /** How a help text can name the command: "deno task ctl", ".\flotilla ctl" or "usage: flotilla site". */
-const TYPED_COMMAND = /deno task|\.\\flotilla|(?<=^usage: )flotilla/g;
+const TYPED_COMMAND = /deno task|\.\\flotilla/g;
 
 /** Every subcommand, in the order of `--help`. */
 export async function commandHelps() {

@@ -46,7 +46,7 @@ function serverFlags(port: number) {
 }
 
 const PLAY = defineCommand({
-  name: "npm start --",
+  name: "./flotilla dev",
   usage: ["[FLAGS]"],
   about: "Serves the web UI from the sources, and applies edits as you save them, until Ctrl-C.",
   flags: { ...serverFlags(5173), force: { help: "ignore Vite's cache of dependencies" } },

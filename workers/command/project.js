@@ -14,6 +14,9 @@ export function pathOf(path) {
 /** A checkout runs its sources; the package has them bundled in `lib/`. */
 export const isCheckout = existsSync(pathOf("deno.json"));
 
+/** The page's build imports this file too, and is checked without Deno's types. */
+const mainModule = String(Reflect.get(globalThis, "Deno")?.mainModule);
+
 /** Whether Deno runs the launcher, and not Node. */
 export const isDeno = "Deno" in globalThis;
 
@@ -21,7 +24,7 @@ export const isDeno = "Deno" in globalThis;
 const SCRIPT_ENTRIES = /\/(without_node|member_script)\.js$/;
 
 /** Whether a task of deno.json started the launcher. */
-export const isTask = isCheckout && isDeno && !SCRIPT_ENTRIES.test(Deno.mainModule);
+export const isTask = isCheckout && isDeno && !SCRIPT_ENTRIES.test(mainModule);
 
 /** The built site. */
 export const SITE = pathOf("dist");

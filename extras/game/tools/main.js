@@ -10,13 +10,14 @@ import { Relay } from "./relay.js";
 import { onEndSignal } from "../../../workers/command/signals/end_signals.js";
 import { openBrowser } from "../../../workers/command/site/open_browser.js";
 import { defineCommand, expect, parseCommand } from "../../../workers/command/flags/flags.js";
+import { typedCommand } from "../../../workers/command/flags/typed_command.js";
 import { HOST, listen, PORTS, requireFreePort } from "../../../workers/command/site/serve.js";
 import { requireSite } from "../../../workers/command/site/require_site.js";
 
 const PORT = 5381;
 
 export const COMMAND = defineCommand({
-  name: "flotilla class",
+  name: `${typedCommand()} class`,
   usage: ["[--lan | --host HOST] [FLAGS]"],
   about: "Lets a class play Raft, with a page for the projector and a phone for each member, until Ctrl-C.",
   flags: {

@@ -3,11 +3,12 @@
 
 import { defineCommand, expect } from "./flags.js";
 import { SUBCOMMANDS } from "./overview.js";
+import { typedCommand } from "./typed_command.js";
 
 const SHELLS = ["bash", "zsh", "fish"];
 
 export const COMMAND = defineCommand({
-  name: "flotilla completion",
+  name: `${typedCommand()} completion`,
   usage: [SHELLS.join("|")],
   about: "",
   flags: {},

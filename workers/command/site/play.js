@@ -14,7 +14,7 @@ import { startCommand, typedCommand } from "../flags/typed_command.js";
 const PORT = 5380;
 
 export const COMMAND = defineCommand({
-  name: "flotilla",
+  name: typedCommand(),
   usage: ["[play] [FLAGS]"],
   about: "Serves the playground on this machine and opens it in the browser, until Ctrl-C.",
   flags: {

@@ -12,7 +12,7 @@ import { headersFile } from "./site_headers.js";
 import { requireSite } from "./require_site.js";
 
 export const COMMAND = defineCommand({
-  name: "flotilla site",
+  name: `${typedCommand()} site`,
   usage: ["DIR [--base PATH] [--source URL]"],
   about:
     "Writes the playground into DIR, a new or empty folder. Any static host can serve it, under any path.",
