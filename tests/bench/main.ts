@@ -4,7 +4,7 @@ import { PACKAGED_SECTIONS, runSections } from "#workers/tools/bench/sections.ts
 
 const { core, tcp, cold } = PACKAGED_SECTIONS;
 
-await runSections({
+const SECTIONS = {
   core,
   start: import.meta.resolve("./start_bench.ts"),
   page: import.meta.resolve("./page_bench.ts"),
@@ -24,4 +24,6 @@ await runSections({
   class: import.meta.resolve("#extras/game/tests/class_bench.ts"),
   "go-lab": import.meta.resolve("#extras/graders/tests/go_lab/go_lab_bench.ts"),
   observe: import.meta.resolve("./observe_bench.ts"),
-});
+};
+
+await runSections(SECTIONS, "./flotilla");

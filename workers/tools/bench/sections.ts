@@ -18,7 +18,10 @@ export const PACKAGED_SECTIONS = {
 const HUNT_SETTINGS = [`--v8-flags=${COMMANDS.hunt.v8Flags.join()}`];
 
 /** @param sections each one's script, by its name. */
-export async function runSections(sections: Readonly<Record<string, string>>): Promise<void> {
+export async function runSections(
+  sections: Readonly<Record<string, string>>,
+  flotilla = FLOTILLA,
+): Promise<void> {
   const command = commandFor(Object.keys(sections));
   const { flags, operands } = readArguments(command);
   const named = operands.filter((word) => Object.hasOwn(sections, word));
@@ -50,7 +53,7 @@ export async function runSections(sections: Readonly<Record<string, string>>): P
 
 function commandFor(names: readonly string[]) {
   return defineCommand({
-    name: `${FLOTILLA} bench`,
+    name: `${flotilla} bench`,
     usage: ["[SECTION…] [FLAGS] [--with-etcd [PATH]]"],
     about: `Runs the benchmarks, or the named sections: ${names.join(", ")}.
 The results are meaningful only on a quiet machine.`,
