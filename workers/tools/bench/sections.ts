@@ -17,12 +17,15 @@ export const PACKAGED_SECTIONS = {
 /** The simulator is measured as `flotilla hunt` runs it. */
 const HUNT_SETTINGS = [`--v8-flags=${COMMANDS.hunt.v8Flags.join()}`];
 
-/** @param sections each one's script, by its name. */
+/**
+ * @param sections each one's script, by its name.
+ * @param flotilla what the user types before `bench`.
+ */
 export async function runSections(
   sections: Readonly<Record<string, string>>,
   flotilla = FLOTILLA,
 ): Promise<void> {
-  const command = commandFor(Object.keys(sections));
+  const command = commandFor(Object.keys(sections), flotilla);
   const { flags, operands } = readArguments(command);
   const named = operands.filter((word) => Object.hasOwn(sections, word));
   const isEtcd = (word: string) =>
@@ -51,7 +54,7 @@ export async function runSections(
   }
 }
 
-function commandFor(names: readonly string[]) {
+function commandFor(names: readonly string[], flotilla: string) {
   return defineCommand({
     name: `${flotilla} bench`,
     usage: ["[SECTION…] [FLAGS] [--with-etcd [PATH]]"],
