@@ -11,6 +11,8 @@ import { manualExamples } from "./manual_examples.ts";
 import { UserMachine } from "./user_machine.ts";
 
 const FIRST_START_MS_MAX = 600_000;
+/** Longer than a task needs to notice that it has lost its parent, and to stop its members. */
+const ORPHAN_SECONDS = 3;
 const ADDRESS = /http:\/\/(localhost|127\.0\.0\.1):\d+\/(?=\s)/;
 
 /** The commands in the last column of the README's first table. */
@@ -54,7 +56,7 @@ toolTest([LINUX, "chromium", "etcdctl", "git", "ip"], "a new clone needs only De
       const output = await assertPageElects(machine, "./flotilla --no-open");
 
       assert.match(output, /^Downloading Flotilla's packages/);
-      assert.doesNotMatch(output, /npm start/);
+      assert.match(output, /^`\.\/flotilla dev` has another address/m);
     });
 
     await test.step(play!, async () => {
@@ -76,6 +78,15 @@ toolTest([LINUX, "chromium", "etcdctl", "git", "ip"], "a new clone needs only De
     for (const { name, script } of manualExamples().filter(({ page }) => page === "README.md")) {
       await test.step(name, async () => void await runOffline(script));
     }
+
+    await test.step("unlike a task, ./flotilla outlives its shell", async () => {
+      const output = await runOffline(`sh -c './flotilla cluster start --members 1 >../log 2>&1 &
+          until grep -q "is ready" ../log; do kill -0 $! || exit; sleep 0.1; done'
+        end=$((SECONDS + ${ORPHAN_SECONDS}))
+        while [ $SECONDS -lt $end ]; do etcdctl put hello world; done`);
+
+      assert.match(output, /^OK$/m);
+    });
 
     await test.step(`${tests}, with a test of the page and one of a cluster`, async () => {
       const output = await machine.run(`cd clone; ${tests} tests/web/app/page_loading_test.ts tests/smoke`);
