@@ -12,7 +12,7 @@ import { type Browser, chromium, type Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { buildSite, serveFolder } from "../../support/browser.ts";
 import { CHROMIUM_FLAGS, TEST_BROWSER } from "../../support/chromium.ts";
-import { indexedPng, type Shot } from "../../support/indexed_png.ts";
+import { indexedPng } from "../../support/indexed_png.ts";
 import {
   recordLesson,
   recordLiveView,
@@ -26,6 +26,9 @@ declare const flotilla: FlotillaConsole;
 
 const ROOT = new URL("../../../", import.meta.url);
 const FRAME_MS = 100;
+/** How long the README's picture rests on its first frame, and on the story's end. */
+const OPENING_MS = 5_000;
+const ENDING_MS = 2_500;
 
 const MANUAL = {
   readme: recordReadme,
@@ -54,9 +57,12 @@ try {
   await Deno.remove(folder, { recursive: true });
 }
 
-/** Five live members. The leader crashes and returns; then a partition cuts off its successor, and heals. */
+/**
+ * Five live members. The leader crashes and returns; then a partition cuts off its successor, and heals.
+ * Many viewers show only the first frame, so the loop begins just before the healing, where the page tells most.
+ */
 async function recordReadme(browser: Browser, url: string): Promise<void> {
-  const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, serviceWorkers: "block" });
+  const page = await browser.newPage({ viewport: { width: 1366, height: 860 }, serviceWorkers: "block" });
   await page.addInitScript(() => localStorage.setItem("flotilla.seen", "yes"));
   await page.goto(url);
   await page.locator("[data-role=leader]").first().waitFor();
@@ -65,7 +71,7 @@ async function recordReadme(browser: Browser, url: string): Promise<void> {
   await page.waitForFunction(() => flotilla.members().filter(({ joined }) => joined === 5).length === 5);
   await page.keyboard.press("0");
   const clip = (await page.locator("main").first().boundingBox())!;
-  const shots: Shot[] = [];
+  const shots: { png: Uint8Array; shownMs: number }[] = [];
   const film = async (isDone: () => Promise<boolean>, moreCount: number) => {
     for (let left = moreCount; left > 0; left -= Number(await isDone())) {
       const [png] = await Promise.all([page.screenshot({ clip }), page.waitForTimeout(FRAME_MS)]);
@@ -75,7 +81,7 @@ async function recordReadme(browser: Browser, url: string): Promise<void> {
   const always = () => Promise.resolve(true);
   const replaced = (old: string) => async () => ![old, null].includes(await leaderOf(page));
 
-  const write = () => page.locator("[data-tool=write]").click();
+  const write = () => page.locator("[data-tool=write]").click().then(() => page.mouse.move(0, 0));
 
   await write();
   await film(always, 30);
@@ -83,17 +89,21 @@ async function recordReadme(browser: Browser, url: string): Promise<void> {
   await page.evaluate((name) => flotilla.crash(name), first);
   await film(replaced(first), 20);
   await page.evaluate((name) => flotilla.restart(name), first);
-  await film(always, 15);
+  await film(always, 25);
   const second = (await leaderOf(page))!;
   await page.getByRole("button", { name: "Partition", exact: true }).click();
   await page.getByRole("menuitem", { name: "Leave the leader with a minority" }).click();
   await write();
   await film(replaced(second), 20);
   await write();
-  await film(always, 30);
+  await film(async () => await page.locator(".stage").getByText("x is 3").count() === 3, 2);
+  const opening = shots.length - 1;
   await page.evaluate(() => flotilla.heal());
   await film(async () => await page.locator("[data-outcome=discard]").count() > 0, 40);
-  await Deno.writeFile(new URL("docs/pictures/playground.png", ROOT), indexedPng(shots, 255));
+  shots[opening].shownMs = OPENING_MS;
+  shots.at(-1).shownMs = ENDING_MS;
+  const loop = [...shots.slice(opening), ...shots.slice(0, opening)];
+  await Deno.writeFile(new URL("docs/pictures/playground.png", ROOT), indexedPng(loop, 255));
 }
 
 function leaderOf(page: Page): Promise<string | null> {
