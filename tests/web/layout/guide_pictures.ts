@@ -107,6 +107,8 @@ export function recordLiveView(browser: Browser, url: string): Promise<void> {
     const control = new PageControl(viewOf(["http://localhost:2379"]), site);
     bench.keep({ kill: () => control.close() });
     const page = await newPage(browser);
+    // A narrower top bar cuts its sentence short.
+    await page.setViewportSize({ width: 1400, height: 720 });
     await page.goto(control.url);
     await page.locator("[data-member]:has(.rings)").nth(2).waitFor();
     await page.locator("[data-member][data-role=leader]").press("Enter");
@@ -114,6 +116,7 @@ export function recordLiveView(browser: Browser, url: string): Promise<void> {
     await page.locator(".side").getByText("was elected").waitFor();
     await page.locator("[data-tool=write]").click();
     await page.locator(".matrix .drawing").getByText("x=1").nth(1).waitFor();
+    await page.mouse.move(0, 0);
     await save("live-view", page);
     await page.getByText("中", { exact: true }).click();
     await page.getByText("发生了什么").first().waitFor();
@@ -130,12 +133,13 @@ export async function recordTerminal(browser: Browser): Promise<void> {
       new Terminal(bench, "flotilla member --join localhost:2379");
       await first.says(joined);
     }
-    printed = first.text;
+    // The guides give the commands of a clone, as does a member that its launcher has started.
+    printed = first.text.replace(/^group \d+/, "$ flotilla member").replaceAll(" flotilla ", " ./flotilla ");
   });
-  const said = printed.replace(/^group \d+/, "$ flotilla member").replace(/(^(raft)?\d{4}\D.*\n+)+/gm, "…\n");
+  const said = printed.replace(/(^(raft)?\d{4}\D.*\n+)+/gm, "…\n");
   const page = await browser.newPage({ deviceScaleFactor: 1.5 });
   await page.setContent(
-    `<pre style="width: 904px; padding: 20px; font: 15px/1.4 monospace; white-space: pre-wrap;
+    `<pre style="width: 904px; padding: 20px; font: 15px/22px monospace; white-space: pre-wrap;
     color: #e8e6df; background: #16202a"></pre>`,
   );
   await page.locator("pre").evaluate((box, text) => box.textContent = text, said.trim());
