@@ -32,8 +32,10 @@ newCloneTest("a read-only clone serves its site", async ({ machine, run }, test)
     }
   });
 
-  await test.step("a build says where it can go instead", async () => {
-    assert.match(await refusalOf("./flotilla build"), /^flotilla: cannot write to .*dist; .*--outDir.*\n$/);
+  await test.step("a build says what to do instead, and can go to another folder", async () => {
+    for (const command of ["./flotilla build", "./flotilla build --target es2022"]) {
+      assert.match(await refusalOf(command), /^flotilla: cannot write to .*dist; .*flotilla site DIR.*\n$/);
+    }
 
     await run(asUser(`./flotilla build --outDir ${machine.root}/built`));
     await run("test -f ../built/index.html");
@@ -60,6 +62,14 @@ newCloneTest("a read-only clone serves its site", async ({ machine, run }, test)
     await assertServesVersion(await addressOf(start(PLAY)), "two");
     await run(asUser("./flotilla site ../exported"));
     assert.match(await run("cat ../exported/public.txt"), /version two/);
+  });
+
+  await test.step("with files in dist/ that it cannot remove", async () => {
+    await run("chmod -R u+w .; chmod a-w dist/assets");
+    const server = start(PLAY);
+
+    await assertServesVersion(await addressOf(server), "two");
+    assert.match(server.output, /not stored .*permission denied/);
   });
 
   await test.step("without packages, it says who can install them", async () => {

@@ -58,7 +58,7 @@ const PAUSE = `{ name: "pause", async generateBundle() {
 newCloneTest("a server that starts during a build serves a whole version", async ({ machine, run }, test) => {
   await run(`${writeVersion("one")}; mkfifo ../go; sed -i 's|plugins: \\[|&${PAUSE}, |' vite.config.ts`);
 
-  for (const flags of ["", "--minify false"]) {
+  for (const flags of ["", "--minify false", "--target es2022"]) {
     await test.step(`./flotilla build ${flags}`, async () => {
       const build = machine.start(`cd clone; PAUSES=1 exec ./flotilla build ${flags}`);
       await build.printed(/half-way/);

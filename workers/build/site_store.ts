@@ -3,9 +3,10 @@
 
 import { existsSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { fileErrorSentence } from "../command/flags/file_error.js";
 import { pathOf, SITE } from "../command/project.js";
 import { type Site, writeSite } from "../command/site/site_files.js";
-import { readUpToDateSite, recordSiteBuild } from "../command/site/site_stamps.js";
+import { beginSiteBuild, readUpToDateSite } from "../command/site/site_stamps.js";
 import { isWritable } from "./writable.ts";
 
 const CACHE = pathOf(".cache");
@@ -25,12 +26,17 @@ export async function currentSite(build: () => Promise<Site>): Promise<Site> {
     return await build();
   }
   console.error("Building the site…");
-  return await recordSiteBuild(async () => {
-    const site = await build();
+  const record = beginSiteBuild();
+  const site = await build();
+  try {
     emptySiteFolder();
     writeSite(SITE, site);
-    return site;
-  });
+    record();
+  } catch (error) {
+    // The disk is full, or a build with sudo has left files of its own.
+    console.error(`The site was not stored for the next start: ${fileErrorSentence(error) ?? error}`);
+  }
+  return site;
 }
 
 /** Waits until no other build runs. A user who cannot write to the clone must not hold up those who can. */

@@ -8,7 +8,7 @@ import { resolve } from "node:path";
 import process from "node:process";
 import { setTimeout } from "node:timers/promises";
 import { build, createServer, type InlineConfig, type LogLevel, type Plugin, preview } from "vite";
-import { recordSiteBuild } from "../command/site/site_stamps.js";
+import { beginSiteBuild } from "../command/site/site_stamps.js";
 import { type ArgumentsOf, defineCommand, readArguments } from "../tools/cli/tool.ts";
 import { onEndSignal } from "../command/signals/end_signals.js";
 import { pathOf, SITE } from "../command/project.js";
@@ -100,6 +100,12 @@ else await buildSite(readArguments(BUILD, args));
 type ServerFlags = Omit<ArgumentsOf<typeof PLAY>["flags"], "force">;
 
 async function runVite(): Promise<void> {
+  const hasFlag = (flag: RegExp) => typed.some((word) => flag.test(word));
+  if (task === "build" && !hasFlag(/^--outDir/)) {
+    requireWritable(SITE);
+    // Vite's command line does not tell when it is done, so the lock lasts as long as this process.
+    if (!hasFlag(/^(-w|--watch)/)) await lockSite();
+  }
   process.argv = [
     ...process.argv.slice(0, 2),
     task === "play" ? "dev" : task!,
@@ -170,16 +176,20 @@ async function readFinishedBuild(outDir: string): Promise<Site | null> {
 }
 
 async function buildSite({ flags }: ArgumentsOf<typeof BUILD>): Promise<void> {
-  const outDir = resolve(pathOf("web"), flags.outDir);
-  if (!isWritable(outDir)) {
-    fail(`cannot write to ${outDir}; name another folder with --outDir, or run ./flotilla to serve the site`);
-  }
+  requireWritable(resolve(pathOf("web"), flags.outDir));
   // Other commands must not take a build with special settings for theirs.
   const isStandard = args.length === 0 && (process.env.NODE_ENV ?? "production") === "production";
   using _lock = await lockSite();
-  if (isStandard && canStoreSite()) await recordSiteBuild(() => buildWith(flags));
-  else await buildWith(flags);
+  const record = beginSiteBuild();
+  await buildWith(flags);
+  if (isStandard && canStoreSite()) record();
   if (!flags.watch) process.exit(0);
+}
+
+function requireWritable(outDir: string): void {
+  if (isWritable(outDir)) return;
+  const remedy = "run ./flotilla to serve the site, or ./flotilla site DIR to write it to another folder";
+  fail(`cannot write to ${outDir}; ${remedy}`);
 }
 
 async function refreshSite(): Promise<void> {
@@ -197,7 +207,7 @@ async function supplySite(): Promise<void> {
 
 function buildQuietly(): Promise<Site> {
   const config = configOf({ base: null, mode: null, logLevel: "error" });
-  return buildInMemory(config).catch((error) => fail(`the site could not be built: ${error.message}`));
+  return buildInMemory(config).catch(cannotBuild);
 }
 
 async function buildWith(flags: ArgumentsOf<typeof BUILD>["flags"]): Promise<void> {
@@ -205,7 +215,7 @@ async function buildWith(flags: ArgumentsOf<typeof BUILD>["flags"]): Promise<voi
   await build({
     ...configOf(flags),
     build: { outDir, sourcemap: orBoolean(sourcemap), minify: minify === "true", watch: watch ? {} : null },
-  });
+  }).catch(cannotBuild);
 }
 
 function configOf(flags: { base: string | null; mode: string | null; logLevel: LogLevel }): InlineConfig {
@@ -225,6 +235,10 @@ function serverOptions({ port, strictPort, host, open, cors, "no-open": noOpen }
 
 function orBoolean<Word extends string>(word: Word) {
   return word === "true" || (word !== "false" && word as Exclude<Word, "true" | "false">);
+}
+
+function cannotBuild(error: Error): never {
+  fail(`the site could not be built: ${error.message}`);
 }
 
 function cannotListen(error: Error, { port, host }: ServerFlags): never {

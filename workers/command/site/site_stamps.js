@@ -35,14 +35,11 @@ export function readUpToDateSite() {
 /**
  * The sources are stamped first, so that an edit during the build outdates its result.
  *
- * @template Result
- * @param {() => Promise<Result>} build
+ * @returns {() => void} records the build, once it is in dist/
  */
-export async function recordSiteBuild(build) {
+export function beginSiteBuild() {
   const sourceStamps = SOURCES.flatMap(stampsIn);
-  const result = await build();
-  writeFileSync(MANIFEST, manifestWith(sourceStamps));
-  return result;
+  return () => writeFileSync(MANIFEST, manifestWith(sourceStamps));
 }
 
 /** The last build's manifest, if it still describes the sources and dist/. */
