@@ -1,6 +1,7 @@
 // A running site serves one whole version, whatever is built beside it.
 
 import assert from "node:assert/strict";
+import { eventually } from "#workers/tools/local_members/member_process.ts";
 import { newCloneTest } from "./new_clone.ts";
 import { addressOf, assertServesVersion, writeVersion } from "./small_site.ts";
 
@@ -57,15 +58,17 @@ const PAUSE = `{ name: "pause", async generateBundle() {
 
 newCloneTest("a server that starts during a build serves a whole version", async ({ machine, run }, test) => {
   await run(`${writeVersion("one")}; mkfifo ../go; sed -i 's|plugins: \\[|&${PAUSE}, |' vite.config.ts`);
+  // The kernel marks each process that waits for a lock with an arrow.
+  const countWaiters = 'grep -c -- "-> FLOCK.*:$(stat -c %i .cache/site.lock) " /proc/locks || true';
+  const waiterCount = async () => Number(await run(countWaiters));
 
   for (const flags of ["", "--minify false", "--target es2022"]) {
     await test.step(`./flotilla build ${flags}`, async () => {
       const build = machine.start(`cd clone; PAUSES=1 exec ./flotilla build ${flags}`);
       await build.printed(/half-way/);
       const servers = [PLAY, PREVIEW].map((command) => machine.start(`cd clone; exec ${command}`));
-      // The kernel lists the processes that wait for a lock.
-      await run(`lock=$(stat -c %i .cache/site.lock)
-        until [ "$(grep -c -- "-> FLOCK.*:$lock " /proc/locks)" = 2 ]; do sleep 0.05; done; echo > ../go`);
+      await eventually("both servers wait for the lock", async () => await waiterCount() === 2 || null);
+      await run("echo > ../go");
 
       for (const server of servers) await assertServesVersion(await addressOf(server), "one");
     });
