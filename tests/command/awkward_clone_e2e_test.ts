@@ -14,7 +14,7 @@ newCloneTest("a read-only clone serves its site", async ({ machine, run }, test)
   const asUser = (command: string) => `TMPDIR=${machine.root}/tmp exec ${AS_USER} ${command}`;
   const asOwner = (script: string) => run(`chmod -R u+w .; ${script}; chmod -R a-w .`);
   const start = (command: string) => machine.start(`cd clone; ${asUser(command)}`);
-  const refusalOf = (command: string) => run(`! (${asUser(command)})`);
+  const refusalOf = (command: string) => run(`! (${asUser(`timeout 60 ${command}`)})`);
   await asOwner(`mkdir ../tmp; ${writeVersion("one")}; echo 'S1 became leader, term 1' > raft.log`);
 
   await test.step("from the sources, and removes its temporary cache", async () => {
@@ -89,7 +89,7 @@ newCloneTest("a folder in which Vite fails is named in one sentence", async ({ m
     machine.run(`mkdir ${shellWord(name)}; mv "$(realpath clone)" ${shellWord(name)}
       ln -sfn ${shellWord(name)}/clone clone`);
   const assertRefuses = async (command: string, name: string) => {
-    const output = await run(`! ${command}`);
+    const output = await run(`! timeout 60 ${command}`);
     assert.match(output, /^flotilla: [^\n]*; rename that folder[^\n]*\n$/);
     assert.ok(output.includes(`/${name},`), output);
   };
