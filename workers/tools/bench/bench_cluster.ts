@@ -87,8 +87,15 @@ export class BenchCluster {
   }
 
   async endpointOf(role: Role): Promise<string> {
-    const at = (await this.leader() + (role === "leader" ? 0 : 1)) % this.specs.length;
-    return `127.0.0.1:${this.specs[at]!.clientPort}`;
+    return (await this.endpointsOf(role))[0]!;
+  }
+
+  /** Of all members with this role, beginning with the leader's neighbour. */
+  async endpointsOf(role: Role): Promise<string[]> {
+    const leader = await this.leader();
+    const followers = [...this.specs.slice(leader + 1), ...this.specs.slice(0, leader)];
+    const specs = role === "leader" ? [this.specs[leader]!] : followers;
+    return specs.map(({ clientPort }) => `127.0.0.1:${clientPort}`);
   }
 
   /** The store starts at revision 1, and each put adds one. */

@@ -76,7 +76,7 @@ async function measureLoad(clusters: BenchCluster[], route: Route): Promise<Row[
   for (const [what, call] of LOADS) {
     const name = `${what}/s, ${route.name}`;
     if (!isChosen(name)) continue;
-    for (const cluster of clusters) await warmUp(cluster, route, call);
+    await warmUp(clusters, route, call);
     const perSecond: Rounds = [], p50Ms: Rounds = [], p99Ms: Rounds = [], processorUs: Rounds = [];
     for (let round = 0; round < ROUND_COUNT; round++) {
       for (const figures of [perSecond, p50Ms, p99Ms, processorUs]) figures.push([]);
@@ -84,9 +84,9 @@ async function measureLoad(clusters: BenchCluster[], route: Route): Promise<Row[
       const order = clusters.map((_, i) => (i + round) % clusters.length);
       for (const at of order) {
         const cluster = clusters[at]!;
-        const endpoint = await cluster.endpointOf(role);
+        const endpoints = await cluster.endpointsOf(role);
         const before = cluster.processorMs();
-        const result = await client.load({ endpoint, clientCount, seconds: seconds! / ROUND_COUNT, call });
+        const result = await loadEach(endpoints, { clientCount, call, seconds: seconds! / ROUND_COUNT });
         perSecond[round]![at] = result.callsPerSecond;
         p50Ms[round]![at] = result.p50Ms;
         p99Ms[round]![at] = result.p99Ms;
@@ -103,16 +103,40 @@ async function measureLoad(clusters: BenchCluster[], route: Route): Promise<Row[
   return rows;
 }
 
+/**
+ * Divides a round among the endpoints, and returns their mean figures and total count. One follower of a cluster can be a fifth slower than
+ * the other for as long as the cluster runs, so a single one would skew every round alike.
+ */
+async function loadEach(endpoints: readonly string[], round: Omit<Round, "endpoint">) {
+  const mean = { callsPerSecond: 0, p50Ms: 0, p99Ms: 0, count: 0 };
+  for (const endpoint of endpoints) {
+    const result = await client.load({
+      ...round,
+      endpoint,
+      seconds: round.seconds / endpoints.length,
+    });
+    for (const figure of ["callsPerSecond", "p50Ms", "p99Ms"] as const) {
+      mean[figure] += result[figure] / endpoints.length;
+    }
+    mean.count += result.count;
+  }
+  return mean;
+}
+
+/** The clusters take turns, because one that waits for another's whole warm-up starts the rounds a fifth slower. */
 async function warmUp(
-  cluster: BenchCluster,
+  clusters: BenchCluster[],
   { clientCount, role }: Route,
   call: Round["call"],
 ): Promise<void> {
-  const endpoint = await cluster.endpointOf(role);
-  for (let done = 0; done < WARM_UP_CALL_COUNT;) {
-    done += (await client.load({ endpoint, clientCount, seconds: 1, call })).count;
-    // etcd is compiled already.
-    if (cluster.product === ETCD) return;
+  const counts = clusters.map(() => 0);
+  while (Math.min(...counts) < WARM_UP_CALL_COUNT) {
+    for (const [at, cluster] of clusters.entries()) {
+      if (counts[at] === Infinity) continue;
+      const { count } = await loadEach(await cluster.endpointsOf(role), { clientCount, call, seconds: 1 });
+      // etcd is compiled already.
+      counts[at] = cluster.product === ETCD ? Infinity : counts[at]! + count;
+    }
   }
 }
 
