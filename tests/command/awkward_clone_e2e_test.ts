@@ -123,4 +123,12 @@ newCloneTest("a folder in which Vite fails is named in one sentence", async ({ m
     await assertServesVersion(await start(PLAY), "one");
     assert.match(await textAt(await start(DEV)), /small\.js/);
   });
+
+  await test.step("with a backslash, Node cannot even load the launcher", async () => {
+    await moveBelow("a\\b");
+
+    for (const command of ["node bin/start.cjs", "./flotilla sizing", "./flotilla member", "bin/etcd"]) {
+      assert.match(await run(`! ${command}`), /^flotilla: Node cannot run .*; rename that folder\n$/);
+    }
+  });
 });
