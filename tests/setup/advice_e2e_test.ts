@@ -126,7 +126,8 @@ browserTest("the built site opens Real cluster with commands for a clone", "blan
   await page.goto(`${url}#/setup`);
   const start = page.locator("[data-quick-start]");
 
-  await start.getByText("They need only Node").waitFor();
+  await start.getByText(/They need either Node .* or Deno 2\.9/).waitFor();
+  await start.getByText("deno task member").waitFor();
 
   await expect(start.locator("pre")).toHaveText([
     "./flotilla member",

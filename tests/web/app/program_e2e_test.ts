@@ -17,7 +17,7 @@ browserTest("the page prints the commands that work where it came from", "blank"
 
   await open({ command: "npx flotilla" });
   await expect(steps).toContainText("npx flotilla ctl put hello world");
-  await expect(steps).not.toContainText("clone");
+  await expect(steps).not.toContainText(/clone|deno task/);
 
   await open({ command: "./flotilla", source: "https://example.org/a&b.git" });
   await expect(steps).toContainText("git clone 'https://example.org/a&b.git' flotilla");

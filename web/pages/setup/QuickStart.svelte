@@ -15,6 +15,8 @@ const STEPS = [
   ["write", "ctl put hello world"],
   ["view", "cluster view"],
 ] as const;
+/** An installed package has no tasks. */
+const IS_IN_CLONE = ["./flotilla", ".\\flotilla"].includes(COMMAND);
 
 let { text }: { text: SetupStrings["quick"] } = $props();
 const page = getPage();
@@ -26,7 +28,10 @@ const page = getPage();
     {#each STEPS as [step, words], at (step)}
       <li class="flex-column">
         <h2 class="size-lg">{at + 1}. {text[step].title}</h2>
-        <p class="sub grow mt-2 mb-8"><CodeText text={text[step].text} /></p>
+        <p class="sub grow mt-2 mb-8">
+          <CodeText text={text[step].text} />
+          {#if step === "one" && IS_IN_CLONE}<CodeText text={text.withDeno} />{/if}
+        </p>
         <CopyBlock command={`${COMMAND} ${words}`} text={panelStrings(page.language).copy} />
       </li>
     {/each}

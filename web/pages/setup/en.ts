@@ -22,8 +22,7 @@ export const setupEn = {
   quick: {
     one: {
       title: "Start one member",
-      text:
-        "It serves etcd’s API on port 2379, and prints the commands to try next. With Deno 2.9 or newer, `deno task member` does the same in a clone.",
+      text: "It serves etcd’s API on port 2379, and prints the commands to try next.",
     },
     three: {
       title: "Add two more",
@@ -37,6 +36,7 @@ export const setupEn = {
       title: "Watch them in the live view",
       text: "Then isolate the leader there, or stop it with Ctrl+C, and see the others elect a new one.",
     },
+    withDeno: "With Deno 2.9 or newer, `deno task member` does the same.",
     otherwise: (flotilla: string) =>
       `\`${flotilla} cluster start\` runs a whole cluster from one terminal. Already running etcd?`,
     attach: "Attach to a running cluster",
