@@ -66,7 +66,7 @@ Deno.test("every link, file and task that the documentation names exists", async
   assert.ok(count > 60, `only ${count} names were found: is the reading right?`);
 });
 
-/** Guides whose commands run in the reader's own folder. They say how to get `flotilla` onto the PATH. */
+/** These guides run their commands outside the clone, and explain how to put `flotilla` on the PATH. */
 const GUIDES_OUTSIDE_THE_CLONE = ["check", "course", "go-lab", "logs"].map((name) =>
   `docs/extras/${name}.md`
 );

@@ -1,6 +1,6 @@
 // Turns each `sh` block of the manual into a script. The commands stay as printed: this file only supplies
 // what the surrounding text assumes, such as a running cluster or a student's files. A new block runs by
-// default. A script starts in an empty folder beside the clone, whose folder is `clone`.
+// default. Each script starts in an empty folder, and the clone is at `../clone`.
 
 import { readdirSync } from "node:fs";
 import { pathOf } from "#workers/command/project.js";

@@ -1,4 +1,4 @@
-// A PATH for a user who has no Node. Debian installs Node among the system's programs, so those get a folder of links.
+// Builds a PATH without Node. Debian installs Node in /usr/bin, so the other programs are linked into a new folder.
 
 import { existsSync, mkdirSync, readdirSync, symlinkSync } from "node:fs";
 

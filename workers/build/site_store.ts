@@ -39,7 +39,7 @@ export async function currentSite(build: () => Promise<Site>): Promise<Site> {
   return site;
 }
 
-/** Waits until no other build runs. A user who cannot write to the clone must not hold up those who can. */
+/** Waits for the build lock. Without write access it takes no lock, so a read-only build blocks no other. */
 export async function lockSite(): Promise<Disposable | null> {
   if (![CACHE, LOCK].every(isWritable)) return null;
   mkdirSync(CACHE, { recursive: true });

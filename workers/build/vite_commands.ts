@@ -131,7 +131,7 @@ async function serveSources({ flags }: ArgumentsOf<typeof PLAY>): Promise<void> 
   });
   await server.listen().catch((error) => cannotListen(error, flags));
   server.config.logger.info("Bundling the page…");
-  // An earlier visitor would get Vite's waiting page, whose animation takes CPU from the bundler. After a
+  // Print the URL only after bundling: Vite's waiting page is animated, and takes CPU from the bundler. After a
   // failure, the page shows the error.
   const bundle = server.environments.client.bundledDev;
   while (bundle?.hasBuildOutput === false && !hasFailed) await setTimeout(BUNDLE_CHECK_MS);
