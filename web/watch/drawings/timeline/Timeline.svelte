@@ -90,18 +90,25 @@ function grab(event: Pointer): void {
 /** One seek per frame: the pointer moves faster than a replay can follow. */
 function drag(event: Pointer): void {
   if (held === null || !(held.isDrag ||= Math.abs(placeOf(event) - held.x) > DRAG_MIN)) return;
-  if (wantedMs === null) {
-    requestAnimationFrame(() => {
-      more.onseek(wantedMs!);
-      wantedMs = null;
-    });
-  }
+  if (wantedMs === null) requestAnimationFrame(seekWanted);
   wantedMs = msAt(held.segments, placeOf(event));
+}
+
+function seekWanted(): void {
+  const ms = wantedMs;
+  wantedMs = null;
+  if (ms !== null) more.onseek(ms);
+}
+
+/** The last seek must not wait for a frame, or it would undo a key or a button that is pressed meanwhile. */
+function letGo(): void {
+  held = null;
+  seekWanted();
 }
 
 function release(): void {
   const chapter = held?.isDrag === false ? chapters[segmentAt(held.segments, held.x)] : undefined;
-  held = null;
+  letGo();
   if (chapter) more.onchapter(chapter);
 }
 </script>
@@ -121,7 +128,7 @@ function release(): void {
   onpointerdown={grab}
   onpointermove={drag}
   onpointerup={release}
-  onpointercancel={() => (held = null)}>
+  onpointercancel={letGo}>
   <svg {width} height={HEIGHT} viewBox="{-EDGE} 0 {Math.max(width, 1)} {HEIGHT}" aria-hidden="true">
     {#each bandsOf(segments, current) as band, place (place)}
       {@const at = band.last}
