@@ -136,3 +136,13 @@ browserTest("the built site opens Real cluster with commands for a clone", "blan
     "./flotilla cluster view",
   ], { useInnerText: true });
 });
+
+browserTest(
+  "the first step's Chinese sentences have no space between them",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}?lang=zh#/setup`);
+
+    await expect(page.locator("[data-quick-start] li").first()).toContainText("命令。装有 Deno");
+  },
+);

@@ -29,8 +29,7 @@ const page = getPage();
       <li class="flex-column">
         <h2 class="size-lg">{at + 1}. {text[step].title}</h2>
         <p class="sub grow mt-2 mb-8">
-          <CodeText text={text[step].text} />
-          {#if step === "one" && IS_IN_CLONE}<CodeText text={text.withDeno} />{/if}
+          <CodeText text={step === "one" && IS_IN_CLONE ? text.withDeno(text.one.text) : text[step].text} />
         </p>
         <CopyBlock command={`${COMMAND} ${words}`} text={panelStrings(page.language).copy} />
       </li>

@@ -36,7 +36,7 @@ export const setupEn = {
       title: "Watch them in the live view",
       text: "Then isolate the leader there, or stop it with Ctrl+C, and see the others elect a new one.",
     },
-    withDeno: "With Deno 2.9 or newer, `deno task member` does the same.",
+    withDeno: (before: string) => `${before} With Deno 2.9 or newer, \`deno task member\` does the same.`,
     otherwise: (flotilla: string) =>
       `\`${flotilla} cluster start\` runs a whole cluster from one terminal. Already running etcd?`,
     attach: "Attach to a running cluster",

@@ -29,7 +29,7 @@ export const setupZh: SetupStrings = {
       title: "在实时视图里观察",
       text: "然后在那里隔离领导者，或按 Ctrl+C 停掉它，看其他成员选出新的领导者。",
     },
-    withDeno: "装有 Deno 2.9 或更新版本时，也可以运行 `deno task member`。",
+    withDeno: (before) => `${before}装有 Deno 2.9 或更新版本时，也可以运行 \`deno task member\`。`,
     otherwise: (flotilla) => `\`${flotilla} cluster start\` 可以在一个终端里运行整个集群。已经有 etcd 了？`,
     attach: "连接已在运行的集群",
   },
