@@ -31,8 +31,8 @@ const SUGGESTIONS_MAX = 12;
 const FLAG_VALUES: Readonly<Record<string, readonly Suggestion[]>> = {
   "write-out": plainWords(["table", "json", "fields", "simple"]),
   consistency: [
-    { text: "s", about: "this member’s own copy, may be old" },
-    { text: "l", about: "ask the majority first (the default)" },
+    { text: "s", about: "serializable, a local read that may be stale" },
+    { text: "l", about: "linearizable, confirmed by a quorum (the default)" },
   ],
   order: plainWords(["ASCEND", "DESCEND"]),
   "sort-by": plainWords(["KEY", "VALUE", "VERSION", "CREATE", "MODIFY"]),

@@ -47,7 +47,7 @@ export const GET_FLAGS: readonly FlagSpec[] = [
   text(
     "consistency",
     "l",
-    "l: ask the majority first (linearizable); s: this member's own copy (serializable)",
+    "l: linearizable, confirmed by a quorum; s: serializable, a local read that may be stale",
   ),
   bool("from-key", "all keys from this one on"),
   bool("keys-only", "keys without values"),
