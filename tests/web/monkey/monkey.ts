@@ -112,16 +112,14 @@ async function perform(page: Page, step: Step): Promise<readonly string[]> {
     await step.perform();
     return [];
   }
-  const look = async () => {
-    const scroll = await page.evaluate(scrollPositions);
-    return { scroll, content: await page.evaluate(shownContent) };
-  };
   await page.locator("[data-navigating]").waitFor({ state: "detached" });
-  const before = await look();
+  // The content is read first and last, so that no change between the two positions is missed.
+  const content = await page.evaluate(shownContent);
+  const before = await page.evaluate(scrollPositions);
   await step.perform();
-  const after = await look();
-  const hasMoved = after.scroll !== before.scroll && after.content === before.content;
-  return hasMoved ? [`scrolled from ${before.scroll} to ${after.scroll}`] : [];
+  const after = await page.evaluate(scrollPositions);
+  const hasMoved = after !== before && await page.evaluate(shownContent) === content;
+  return hasMoved ? [`scrolled from ${before} to ${after}`] : [];
 }
 
 /** The page gets a few frames to catch up with a new address or size. */

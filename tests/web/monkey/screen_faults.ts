@@ -162,8 +162,11 @@ export async function scrollPositions(): Promise<string> {
   }
 }
 
-/** The address, and the lengths of the parts that `scrollPositions` reads. */
+/**
+ * The address, and both heights of each part that `scrollPositions` reads. If either changes, the browser may
+ * scroll to keep the content in place.
+ */
 export function shownContent(): string {
   const parts = document.querySelectorAll("html, body, #app, main, .page-layout, .centre, [data-lesson]");
-  return [location.hash, ...[...parts].map((one) => one.scrollHeight - one.clientHeight)].join();
+  return [location.hash, ...[...parts].flatMap((one) => [one.scrollHeight, one.clientHeight])].join();
 }
