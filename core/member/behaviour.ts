@@ -8,13 +8,14 @@
 //   3   The member is the same on all hosts, and has the fixes below.
 //   4   Watch responses are packed by stricter rules, and watches survive a compaction. Reads retry at a new leader.
 //   5   A member catches up before it judges a membership change. The watches' budget counts each change once.
+//   6   A membership change is judged by facts of one term. A compaction keeps the deletions of its revision.
 //
 // CONTRIBUTING.md shows how to add one.
 
 import { FROZEN_BEHAVIOURS, type FrozenBehaviour } from "./frozen_behaviours.ts";
 
 /** The newest behaviour. */
-export const BEHAVIOUR = 5;
+export const BEHAVIOUR = 6;
 
 /** Each fix, with the first behaviour that has it. */
 const FIXES = {
