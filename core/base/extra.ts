@@ -28,8 +28,6 @@ export interface Assets {
 export interface ExtraPage {
   /** Its address is `#/NAME`. */
   readonly name: string;
-  /** Another address that leads there, such as `setup/check`. */
-  readonly alias?: string;
   readonly entry: string;
   /** Its place in the menu "More". */
   readonly menu: { readonly group: "watch" | "course" | "operators"; readonly index: number };

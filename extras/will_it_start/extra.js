@@ -4,7 +4,6 @@
 export default {
   page: {
     name: "will-it-start",
-    alias: "setup/check",
     entry: "extras/will_it_start/web/CheckPage.svelte",
     menu: { group: "operators", index: 0 },
     en: {

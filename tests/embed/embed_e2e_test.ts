@@ -130,7 +130,9 @@ browserTest(
         assert.deepEqual(await page.evaluate(layoutFaults), [], `${name} at ${width}x${height}`);
       }
     };
-    for (const address of ["lang=zh#/moments/stale-leader", "lang=en#/run?n=9", "theme=dark#/learn/2"]) {
+    for (
+      const address of ["lang=zh#/moments/stale-leader", "lang=en#/run?n=9", "theme=dark#/learn/election"]
+    ) {
       await page.goto(`${url}?embed=1&${address}`);
       await page.locator("[data-embed=still]").waitFor();
       await checkSizes(`${address}, still,`);

@@ -52,7 +52,7 @@ pageTest(
     await page.locator("[data-tool=undo][aria-disabled=false]").waitFor();
     await page.getByRole("button", { name: /^Compare with/ }).click();
     await page.locator("[data-twin]").waitFor();
-    await page.evaluate(() => (location.hash = "#/learn/1/crash"));
+    await page.evaluate(() => (location.hash = "#/learn/meet-the-crew/crash"));
     await showAllControls(page);
     await page.waitForFunction(() => flotilla.run().letter === "D");
     await expect(page.locator("[data-twin]"), "the lesson has the stage for itself").toHaveCount(0);
@@ -107,7 +107,7 @@ pageTest(
     );
 
     // The actions are available again beside a lesson's own cluster, and after it.
-    await page.evaluate(() => (location.hash = "#/learn/1/crash"));
+    await page.evaluate(() => (location.hash = "#/learn/meet-the-crew/crash"));
     await showAllControls(page);
     await page.locator("[data-lane=B]").waitFor();
     await page.keyboard.press("x");

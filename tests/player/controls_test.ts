@@ -91,6 +91,17 @@ pageTest("an embedded recording plays from its start", "blank", async ({ page, u
 });
 
 pageTest(
+  "an embed of a step that is gone says so, and links to the lessons",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}?embed=1#/learn/election/2`);
+
+    await page.getByText('there is no lesson "election/2"').waitFor();
+    await expect(page.locator("footer a")).toHaveAttribute("href", /#\/learn\/election\/2$/);
+  },
+);
+
+pageTest(
   "an embedded page shows the run and its time, and nothing around them",
   "blank",
   async ({ page, url }) => {
@@ -114,7 +125,7 @@ pageTest(
     await page.evaluate(() => flotilla.crash(flotilla.leader()!));
     await alertWith(page, "Paused because “Stop at” is set to “next candidate”.").waitFor();
 
-    await page.evaluate(() => (location.hash = "#/learn/1"));
+    await page.evaluate(() => (location.hash = "#/learn/meet-the-crew"));
     await page.locator("[data-lesson][data-step]").waitFor();
 
     await expect(stopAt).toHaveValue("never");

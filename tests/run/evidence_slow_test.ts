@@ -27,8 +27,7 @@ Deno.test("exactly the replayed steps carry the label", () => {
   ];
   const labelled = evidence.flatMap(({ command }) => /lesson:(\S+)/.exec(command ?? "")?.[1] ?? []);
 
-  const withoutPage = ["committed-gone/only"];
-  assert.deepEqual(new Set([...labelled, ...withoutPage]), new Set(Object.keys(CLAIMS)));
+  assert.deepEqual(new Set(labelled), new Set(Object.keys(CLAIMS)));
   assert.deepEqual(
     Object.keys(GUIDE_STEPS).filter((anchor) => evidenceForSection(anchor).command === null),
     [],

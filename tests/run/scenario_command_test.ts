@@ -52,7 +52,7 @@ Deno.test("mistakes and simulator-only lines are named before anything starts", 
 Deno.test("a mistyped lesson or step gets the right names", () => {
   assert.throws(() => loadScenario("lesson:two-site/force"), /did you mean two-sites/);
   assert.throws(() => loadScenario("lesson:two-sites"), /lesson:two-sites\/larger/);
-  assert.equal(loadScenario("Lesson:20-Two-Sites/force")!.text, loadScenario("lesson:two-sites/force")!.text);
+  assert.equal(loadScenario("Lesson:20-Two-Sites/three")!.text, loadScenario("lesson:two-sites/three")!.text);
 });
 
 Deno.test("random lines give an exit code, and never an exception", async () => {

@@ -153,7 +153,7 @@ Deno.test("an address names its page, and one without a page opens the playgroun
   assert.equal(lab.pageName, "lab");
   assert.equal(lab.query.get("links"), "zones");
   assert.equal(hashOf(lab.pageName, lab.query), "#/lab?up=99.9&links=zones");
-  assert.deepEqual(parseHash("#/learn/4/2").path, ["4", "2"]);
+  assert.deepEqual(parseHash("#/learn/crash/tab").path, ["crash", "tab"]);
   assert.equal(parseHash("#/run?seed=7").query.get("seed"), "7");
   for (const hash of ["", "#", "#/", "#/nowhere/at/all", "#x"]) {
     assert.equal(parseHash(hash).pageName, "playground", hash);

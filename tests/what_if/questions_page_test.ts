@@ -11,7 +11,7 @@ pageTest(
   "resizing while an answer plays in a lesson restarts the lesson's cluster, not the user's",
   "blank",
   async ({ page, url }) => {
-    await page.goto(`${url}#/learn/1/crash`);
+    await page.goto(`${url}#/learn/meet-the-crew/crash`);
     await page.waitForFunction(() => flotilla.run().kind === "run" && flotilla.leader() !== null);
     await page.evaluate(() => flotilla.pauseClock());
     await page.locator("[data-role=follower]").first().click({ button: "right" });

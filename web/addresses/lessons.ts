@@ -1,10 +1,9 @@
 // Builds and parses lesson URLs. `#/learn/tolerance/half` is a step of the lesson in the folder
-// `04-tolerance`. The older form `#/learn/4` also works.
+// `04-tolerance`.
 
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
 import { hashOf, type LanguageCode } from "./place.ts";
 import { ESSAY_PATH, plainPath } from "./plain.ts";
-import { mergedInto } from "#core/teaching/lessons/course/merged_lessons.ts";
 
 /** In place of a step, this names a lesson's conclusion. */
 export const LESSON_END = "done";
@@ -14,20 +13,21 @@ export function lessonNameOf({ slug }: Lesson): string {
   return slug.replace(/^(challenges\/|\d\d-)/, "");
 }
 
-/** @param step the step in the address, which may have moved to another lesson. */
-export function lessonNamed(lessons: readonly Lesson[], name: string, step?: string): Lesson | null {
-  return lessons.find((lesson) => lessonNameOf(lesson) === (mergedInto([name, step])?.name ?? name)) ??
-    lessons.find(({ number }) => number !== null && String(number) === name) ?? null;
+export function lessonNamed(lessons: readonly Lesson[], name: string): Lesson | null {
+  return lessons.find((lesson) => lessonNameOf(lesson) === name) ?? null;
 }
 
-/** The ID of the step in an address, which gives a lesson and then a step's ID or its 1-based number. */
-export function stepNamed(
-  { steps }: Lesson,
-  [lessonName = "", name]: readonly (string | undefined)[],
-): string | null {
-  const numbered = steps.filter(({ isInserted }) => !isInserted);
-  return mergedInto([lessonName, name])?.step ??
-    (steps.find(({ id }) => id === name) ?? numbered[Number(name) - 1])?.id ?? null;
+export function stepIndexOf({ steps }: Lesson, id: string | undefined): number | null {
+  const index = steps.findIndex((step) => step.id === id);
+  return index < 0 ? null : index;
+}
+
+/** These lessons open with an introduction, which an embed skips. */
+const EMBED_STEPS = new Map([["01-meet-the-crew", "crash"], ["11-discovery", "today"]]);
+
+/** The step that an embed shows if it names none. Other sites rely on it, so it never changes. */
+export function embedStepOf({ slug, steps }: Lesson): string {
+  return EMBED_STEPS.get(slug) ?? steps[0]!.id;
 }
 
 export function lessonHash(lesson: Lesson, step?: string): string {

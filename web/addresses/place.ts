@@ -47,7 +47,7 @@ const ALIASES = new Map([["", "playground"], ["watch", "playground"], ["sizing",
 
 export interface Place {
   readonly pageName: PageName;
-  /** The parts between the page's name and the question mark: `#/learn/4/2` has ["4", "2"]. */
+  /** The parts between the page's name and the question mark: `#/learn/crash/tab` has ["crash", "tab"]. */
   readonly path: readonly string[];
   readonly query: URLSearchParams;
 }
@@ -61,8 +61,6 @@ export function parseHash(hash: string): Place {
   const queryAt = text.indexOf("?");
   const [name = "", ...path] = (queryAt < 0 ? text : text.slice(0, queryAt)).split("/").filter(Boolean);
   const query = new URLSearchParams(queryAt < 0 ? "" : text.slice(queryAt + 1));
-  const aliased = EXTRAS.find(({ page }) => page.alias === `${name}/${path[0]}`.toLowerCase());
-  if (aliased) return { pageName: aliased.page.name, path: path.slice(1), query };
   const pageName = PAGE_NAMES.find((known) =>
     known === (ALIASES.get(name.toLowerCase()) ?? name.toLowerCase())
   );

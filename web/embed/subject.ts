@@ -94,22 +94,27 @@ async function openRuleOf(session: Session, name: string, text: EmbedStrings): P
 }
 
 async function openStep(session: Session, name: string, step: string | null): Promise<Subject> {
-  const [{ plainText }, { course }, { lessonNamed, stepNamed }, { LessonSession }, { CourseProgress }] =
-    await Promise
-      .all([
-        import("#core/teaching/lessons/mod.ts"),
-        import("virtual:lessons"),
-        import("../addresses/lessons.ts"),
-        import("../pages/lessons/lesson_session.svelte.ts"),
-        import("../pages/lessons/progress.svelte.ts"),
-      ]);
-  const lesson = lessonNamed(course.lessons, name, step ?? undefined);
+  const [
+    { plainText },
+    { course },
+    { embedStepOf, lessonNamed, stepIndexOf },
+    { LessonSession },
+    { CourseProgress },
+  ] = await Promise
+    .all([
+      import("#core/teaching/lessons/mod.ts"),
+      import("virtual:lessons"),
+      import("../addresses/lessons.ts"),
+      import("../pages/lessons/lesson_session.svelte.ts"),
+      import("../pages/lessons/progress.svelte.ts"),
+    ]);
+  const lesson = lessonNamed(course.lessons, name);
   if (lesson === null) throw new Failure(TAB_REASONS.noLesson(name));
+  const stepIndex = stepIndexOf(lesson, step ?? embedStepOf(lesson));
+  if (stepIndex === null) throw new Failure(TAB_REASONS.noLesson(`${name}/${step}`));
   const lessonSession = new LessonSession(lesson, session, new CourseProgress());
   lessonSession.enter(session.page.router.scope.signal);
-  // Step 1 is the lesson's first as released, so an embed keeps its cluster when a step is put before it.
-  const stepId = stepNamed(lesson, [name, step ?? "1"]);
-  lessonSession.begin(stepId === null ? null : lesson.steps.findIndex(({ id }) => id === stepId));
+  lessonSession.begin(stepIndex);
   const { language } = session.page;
   const { question } = lesson.texts[language];
   const words = lessonSession.view.step?.texts[language];

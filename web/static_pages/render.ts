@@ -12,7 +12,6 @@ import { zh } from "../text/zh.ts";
 import { type Content, documentsOf } from "./documents.ts";
 import PlainPage from "./PlainPage.svelte";
 import SiteHeader from "./SiteHeader.svelte";
-import { MERGED_LESSONS } from "#core/teaching/lessons/course/merged_lessons.ts";
 
 /** Paths below the site's folder. */
 export interface Assets {
@@ -57,15 +56,6 @@ ${head}${styles}<script type="module" src="${root}${script}"></script>
   const urls = ["", ...files.keys()].map((path) =>
     `<url><loc>./${path.replace("index.html", "")}</loc></url>\n`
   );
-  for (const { name, into } of MERGED_LESSONS) {
-    for (const language of LANGUAGES) {
-      // The copy's canonical link names the lesson's present address.
-      const [from, to] = [name, into.name].map((one) =>
-        `${plainPath(`lessons/${one}/`, language)}index.html`
-      );
-      files.set(from!, files.get(to!)!);
-    }
-  }
   return files.set(
     "sitemap.xml",
     `<?xml version="1.0" encoding="UTF-8"?>

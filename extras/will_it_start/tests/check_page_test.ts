@@ -28,8 +28,8 @@ pageTest("an example's fault is marked, corrected and undone", "blank", async ({
   await expect(verdictOf(page)).toHaveAttribute("data-config-outcome", "partly");
 });
 
-pageTest("the address under Real cluster leads here, with its language", "blank", async ({ page, url }) => {
-  await page.goto(`${url}#/setup/check?lang=zh`);
+pageTest("the address can name the language", "blank", async ({ page, url }) => {
+  await page.goto(`${url}#/will-it-start?lang=zh`);
 
   await expect(page.locator("h1")).toHaveText("能启动吗？");
 });

@@ -3,8 +3,9 @@
 import assert from "node:assert/strict";
 import { lessonFiles, readCourse } from "#lessons/course.ts";
 import { type Lesson, LessonRun } from "#core/teaching/lessons/mod.ts";
-import { lessonHash, lessonNamed, lessonNameOf, lessonPosition, stepNamed } from "#web/addresses/lessons.ts";
-import { adoptMerged, asRecord } from "#web/pages/lessons/progress.svelte.ts";
+import { embedStepOf, lessonHash, lessonNamed, lessonNameOf } from "#web/addresses/lessons.ts";
+import { followMovedSteps } from "#web/pages/lessons/released_progress.ts";
+import { asRecord } from "#web/pages/lessons/progress.svelte.ts";
 import { nextPages } from "#web/pages/lessons/next_pages.ts";
 import { learnEn } from "#web/pages/lessons/en.ts";
 import { learnZh } from "#web/pages/lessons/zh.ts";
@@ -25,29 +26,9 @@ Deno.test("both languages of the learn page have the same texts", () => {
 Deno.test("every lesson has an address of its own, and an unknown address opens none", () => {
   const names = lessons.map(lessonNameOf);
   assert.equal(new Set(names).size, lessons.length);
-  assert.equal(lessonHash(lessonCalled("6"), "half"), "#/learn/tolerance/half");
-  assert.equal(lessonNamed(lessons, "99"), null);
+  assert.equal(lessonHash(lessonCalled("tolerance"), "half"), "#/learn/tolerance/half");
+  assert.equal(lessonNamed(lessons, "4"), null);
   assert.equal(lessonNamed(lessons, "null"), null);
-});
-
-Deno.test("released lesson numbers still open the same lessons", () => {
-  const released = Array.from({ length: 14 }, (_, at) => lessonNamed(lessons, `${at + 1}`)!.slug);
-
-  assert.deepEqual(released, [
-    "01-meet-the-crew",
-    "02-election",
-    "03-commit",
-    "04-tolerance",
-    ...Array(3).fill("04-tolerance"),
-    "08-stale-leader",
-    "09-crash",
-    "10-static-start",
-    "11-discovery",
-    "12-membership",
-    "13-proxy",
-    "14-leases",
-  ]);
-  assert.equal(lessonPosition(lessons, lessonCalled("4")), 5);
 });
 
 Deno.test("every lesson has follow-up links, and every part ends with a challenge or an exercise", () => {
@@ -82,11 +63,12 @@ Deno.test("stored progress of another version, or any other data, is ignored", (
   ) assert.equal(asRecord(bad, "a"), null);
 });
 
+/** The steps in the order by which releases without step IDs stored progress. */
 const RELEASED_STEPS = {
   "meet-the-crew": "crash back write",
   "election": "crash split prevote",
-  "commit": "quorum ends repair",
-  "tolerance": "stairs",
+  "commit": "quorum ends",
+  "tolerance": "stairs revive",
   "stale-leader": "two write etcd",
   "crash": "power tab snapshot wipe",
   "static-start": "flags broken again",
@@ -97,7 +79,7 @@ const RELEASED_STEPS = {
   "shared-member": "refuse shared lose",
   "figure-8": "elected majority replaced own",
   "linearizable": "points swapped unanswered old-leader",
-  "two-majorities": "jump breaks one waits joint leave both",
+  "two-majorities": "jump one joint leave",
   "exactly-once": "twice saved snapshot",
   "two-sites": "larger force even split",
   "tie-breaker": "third far learner witness",
@@ -107,49 +89,51 @@ const RELEASED_STEPS = {
   "real-thing": "install local grow machines",
 };
 
-Deno.test("a released step keeps its name, its number and its stored progress", () => {
-  for (const [name, ids] of Object.entries(RELEASED_STEPS)) {
-    const lesson = lessonCalled(name);
-    const finished = {
-      slug: lesson.slug,
-      step: lesson.was.length || ids.split(" ").length,
-      revealed: false,
-      said: {},
-      decidedAt: {},
-    };
-    assert.equal(new LessonRun(lesson, finished).phase, "done", name);
-    for (const [at, id] of ids.split(" ").entries()) {
-      const stored = { slug: lesson.slug, step: at, revealed: false, said: {}, decidedAt: {} };
+/** What the page makes of one stored record: its own lesson, and the lesson that its step has moved to. */
+function reopened(progress: { slug: string }): readonly LessonRun[] {
+  const records = new Map([[progress.slug, asRecord({ progress, done: false }, progress.slug)!]]);
+  followMovedSteps(records);
+  return [...records].map(([slug, record]) =>
+    new LessonRun(lessons.find((one) => one.slug === slug)!, record.progress)
+  );
+}
 
-      for (const word of [id, `${at + 1}`]) {
-        const found = lessonNamed(lessons, name, word)!;
-        assert.equal(stepNamed(found, [name, word]), id);
-        assert.ok(found.steps.some((step) => step.id === id), `${name}/${word}`);
-      }
-      if (lessonNamed(lessons, name, id) !== lesson) continue;
-      assert.equal(new LessonRun(lesson, { ...stored, stepId: id }).step?.id, id);
-      if (lesson.was.length === 0) assert.equal(new LessonRun(lesson, stored).step?.id, id);
-    }
+Deno.test("progress that was stored by position opens the same step", () => {
+  for (const [name, ids] of Object.entries(RELEASED_STEPS)) {
+    const stored = { slug: lessonCalled(name).slug, revealed: false, said: {}, decidedAt: {} };
+
+    const opened = [...ids.split(" "), "end"].map((_, step) => reopened({ ...stored, step }).at(-1)!);
+
+    assert.equal(opened.map((run) => run.step?.id ?? run.phase).join(" "), `${ids} done`);
   }
 });
 
-Deno.test("the addresses of a moved step lead to it, and progress at it continues with the next step", () => {
-  const tolerance = lessonCalled("tolerance");
+Deno.test("progress by position keeps its answers", () => {
+  const stored = { slug: "18-two-majorities", step: 1, revealed: true, said: { one: ["B"] } };
+
+  const [run] = reopened({ ...stored, decidedAt: { none: 0 } });
+
+  assert.deepEqual(run!.reveals().map(({ judgement }) => judgement.right), [true]);
+});
+
+Deno.test("an embed that names no step keeps its released one", () => {
+  for (const [name, ids] of Object.entries(RELEASED_STEPS)) {
+    assert.equal(embedStepOf(lessonCalled(name)), ids.split(" ")[0], name);
+  }
+});
+
+Deno.test("progress at a moved step continues with the next step of its lesson", () => {
   const stored = {
-    slug: tolerance.slug,
+    slug: "04-tolerance",
     step: 1,
     revealed: true,
     said: { read: ["B"] },
     decidedAt: { read: 9 },
   };
 
-  for (const path of [["tolerance", "revive"], ["tolerance", "2"], ["4", "2"]] as const) {
-    const lesson = lessonNamed(lessons, ...path)!;
-    assert.deepEqual([lesson.slug, stepNamed(lesson, path)], ["09-crash", "revive"]);
-  }
   for (const progress of [stored, { ...stored, stepId: "revive" }]) {
-    const run = new LessonRun(tolerance, progress);
-    assert.deepEqual([run.step?.id, run.phase], ["half", "asking"]);
+    const [own] = reopened(progress);
+    assert.deepEqual([own!.step?.id, own!.phase], ["half", "asking"]);
   }
 });
 
@@ -157,13 +141,9 @@ Deno.test("progress that a release stored opens its step, or follows it to its n
   const continuesAt: Record<string, string> = { "03-commit": "lose", "20-two-sites": "three" };
   for (const progress of RELEASED_PROGRESS) {
     const { slug, stepId } = progress;
-    const records = new Map([[slug, asRecord({ progress, done: false }, slug)!]]);
 
-    adoptMerged(records);
+    const [own, moved] = reopened(progress);
 
-    const [own, moved] = [...records].map(([slug, { progress }]) =>
-      new LessonRun(lessons.find((one) => one.slug === slug)!, progress)
-    );
     const resumed = (moved ?? own)!;
     assert.deepEqual([resumed.step?.id ?? "", resumed.phase], [stepId, stepId === "" ? "done" : "revealed"]);
     if (moved) assert.deepEqual([own!.step!.id, own!.progress().said], [continuesAt[slug], {}]);
@@ -183,13 +163,11 @@ Deno.test("progress at a step that is now a goal, or under “Go deeper”, open
   for (const [slug, stepId, said, opened] of stored) {
     for (const revealed of [false, true]) {
       const progress = { slug, step: 3, stepId, revealed, said, decidedAt: {} };
-      const records = new Map([[slug, { progress, done: false }]]);
 
-      adoptMerged(records);
+      const run = reopened(progress).at(-1)!;
 
-      const run = new LessonRun(lessons.find(({ slug }) => slug === opened)!, records.get(opened)!.progress);
-      assert.deepEqual([run.step!.id, run.phase], [stepId, revealed ? "revealed" : "running"]);
-      assert.equal(lessonNamed(lessons, slug.slice(3), stepId)!.slug, opened);
+      assert.deepEqual([run.lesson.slug, run.step!.id], [opened, stepId]);
+      assert.equal(run.phase, revealed ? "revealed" : "running");
     }
   }
 });
@@ -211,10 +189,10 @@ Deno.test("progress in a merged lesson continues at its step, and never replaces
     new Map(records.map((one) => [one.progress.slug, one]))
   );
 
-  adoptMerged(alone!);
-  adoptMerged(both!);
+  followMovedSteps(alone!);
+  followMovedSteps(both!);
 
-  const run = new LessonRun(lessonCalled("4"), alone!.get("04-tolerance")!.progress);
+  const run = new LessonRun(lessonCalled("tolerance"), alone!.get("04-tolerance")!.progress);
   assert.deepEqual([run.step?.id, run.progress().said], ["four", { four: ["B"] }]);
   assert.deepEqual([...both!.values()], [old, finished]);
 });

@@ -7,7 +7,7 @@ import { MOMENTS } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { drawCases } from "#core/teaching/lessons/exam/cases.ts";
 import { readCourse } from "#lessons/course.ts";
 import { caseWords } from "#web/pages/lessons/exam/case_words.ts";
-import { lessonNamed, stepNamed } from "#web/addresses/lessons.ts";
+import { lessonNamed, stepIndexOf } from "#web/addresses/lessons.ts";
 import { POINT_RUNS, SHEET_RUNS, SHEET_SLUG } from "#web/addresses/revise.ts";
 import { yourTurnHash } from "#web/addresses/your_turn.ts";
 import { SECTIONS } from "#web/pages/setup/sections.ts";
@@ -32,7 +32,7 @@ Deno.test("each link of a lesson, of the sheet and of a full answer leads somewh
     if (pageName === "write") return exercises.some((folder) => folder.name.slice(3) === name);
     const lesson = lessonNamed(lessons, name!);
     return name === SHEET_SLUG || `#/learn/${name}/${step}` === yourTurnHash() ||
-      (lesson !== null && (step === undefined || stepNamed(lesson, [name, step]) !== null));
+      (lesson !== null && (step === undefined || stepIndexOf(lesson, step) !== null));
   };
 
   const links = [...JSON.stringify([lessons, SHEET_RUNS, POINT_RUNS]).matchAll(/"#\/([^"]*)"/g)].map((

@@ -51,7 +51,7 @@ pageTest(
       await page.keyboard.press("u");
       await page.locator("[data-role=stopped]").waitFor({ state: "detached" });
     };
-    await startStep(page, url, lessonCalled("2"));
+    await startStep(page, url, lessonCalled("election"));
     await showAllControls(page);
     await undoFollower();
     // There was an election before the question.

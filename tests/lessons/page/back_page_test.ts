@@ -44,13 +44,3 @@ pageTest("a link to a conclusion does not finish the lesson", STILL, async ({ pa
 
   await page.waitForSelector("[data-step=crash][data-phase=asking]");
 });
-
-pageTest(
-  "the former challenge about a committed entry opens lesson 3's goal",
-  STILL,
-  async ({ page, url }) => {
-    await page.goto(`${url}#/learn/committed-gone/only`);
-
-    await page.waitForSelector("[data-lesson='03-commit'][data-step=keep]");
-  },
-);

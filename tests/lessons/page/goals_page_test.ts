@@ -63,13 +63,13 @@ pageTest(
       await page.locator("[data-evidence]").waitFor();
       return await page.evaluate(() => flotilla.run().hash);
     };
-    await startStep(page, url, lessonCalled("1"), "crash");
+    await startStep(page, url, lessonCalled("meet-the-crew"), "crash");
     await page.locator("[data-goal]").click();
     const watched = await end();
 
     await page.locator("[data-act=again]").click();
     await page.evaluate(() => flotilla.speed(1 / 200));
-    await answer(page, lessonCalled("1").steps[1]!);
+    await answer(page, lessonCalled("meet-the-crew").steps[1]!);
     await page.locator("[data-act=hurry]").click();
     const skipped = await end();
     await reloadWhenStored(page, PROGRESS);
@@ -119,7 +119,7 @@ pageTest(
   "machines are started by hand: a refusal names the flag, and members of one cluster are drawn as one group",
   "blank",
   async ({ page, url }) => {
-    const lesson = lessonCalled("10");
+    const lesson = lessonCalled("static-start");
     await page.goto(`${url}${lessonHash(lesson)}`);
     const card = (name: string) => page.locator(`[data-card=${name}]`);
     const start = (name: string) =>

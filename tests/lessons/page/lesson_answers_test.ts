@@ -18,7 +18,7 @@ pageTest(
   "what a client got is shown in the caption, on the stage and in the history",
   "blank",
   async ({ page, url }) => {
-    await startStep(page, url, lessonCalled("8"), "write");
+    await startStep(page, url, lessonCalled("stale-leader"), "write");
 
     await page.locator("[data-goal=write]").click();
     await expect(page.locator("[data-caption]")).toHaveText(/The write timed out/, { useInnerText: true });
@@ -36,7 +36,7 @@ pageTest(
   "a member that was added and has not started is drawn and counts",
   "blank",
   async ({ page, url }) => {
-    await startStep(page, url, lessonCalled("12"));
+    await startStep(page, url, lessonCalled("membership"));
 
     await page.locator("[data-goal=add]").click();
 
@@ -79,7 +79,7 @@ pageTest(
   "with all controls, a step still says that its cluster is new",
   "blank",
   async ({ page, url }) => {
-    await page.goto(`${url}#/learn/election/trial`);
+    await page.goto(`${url}#/learn/prevote/trial`);
 
     await showAllControls(page);
 

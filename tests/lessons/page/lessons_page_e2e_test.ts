@@ -17,7 +17,7 @@ const lessonCalled = (name: string) => lessonNamed(lessons, name)!;
 const SEED = 1;
 
 browserTest("a key right after a guess reaches the stage", "blank", async ({ page, url }) => {
-  await page.goto(`${url}${lessonHash(lessonCalled("1"), "write")}`);
+  await page.goto(`${url}${lessonHash(lessonCalled("meet-the-crew"), "write")}`);
   await page.locator("[data-prediction] button").first().focus();
   // It comes before the next frame, in which the browser takes the focus from the disabled answer.
   await page.locator("[data-lesson]").evaluate((lesson) => {

@@ -37,18 +37,16 @@ pageTest(
 );
 
 pageTest(
-  "a path that was finished in a release keeps its ticks, and says what is new",
+  "a path that was finished in a release keeps its ticks",
   "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/learn`);
     await page.getByText("0 of 7").waitFor();
-    await expect(page.getByText(learnEn.newEnding)).toHaveCount(0);
     await page.evaluate(storeFinished, { ...PROGRESS, stepCounts: RELEASED_PATH });
 
     await page.reload();
 
     await page.getByText("6 of 7").waitFor();
-    await page.getByText(learnEn.newEnding).waitFor();
     await expect(page.locator("[data-lesson-row][data-state=done]")).toHaveCount(7);
 
     await page.goto(`${url}#/learn/your-cluster`);
@@ -56,7 +54,6 @@ pageTest(
     await page.getByRole("link", { name: learnEn.beyond }).click();
 
     await page.getByText("7 of 7").waitFor();
-    await expect(page.getByText(learnEn.newEnding)).toHaveCount(0);
   },
 );
 

@@ -28,7 +28,7 @@ pageTest(
       await page.locator("[data-lesson-row] .n").allTextContents(),
       numbered.map((_, at) => `${at + 1}`),
     );
-    await page.getByRole("link", { name: lessonCalled("1").texts.en.question }).click();
+    await page.getByRole("link", { name: lessonCalled("meet-the-crew").texts.en.question }).click();
     await page.getByRole("link", { name: "Three members, one leader" }).click();
     await page.waitForSelector("[data-step=crash][data-phase=asking]");
     await expect(page.locator("[data-act=show]"), "nothing runs before a guess").toHaveCount(0);

@@ -9,8 +9,6 @@ import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder
 import { fileOf, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { caseRun } from "#core/teaching/lessons/exam/case_runs.ts";
 import { drawCases, isScripted, isYes } from "#core/teaching/lessons/exam/cases.ts";
-import { LessonRun } from "#core/teaching/lessons/mod.ts";
-import { readCourse } from "#lessons/course.ts";
 
 const at = (slug: string) => new RunBuilder(scriptedRun(MOMENTS.find((one) => one.slug === slug)!));
 const answersOf = ({ run }: RunBuilder) =>
@@ -115,15 +113,4 @@ Deno.test("changes of voters among crashes, cuts and snapshots break no invarian
     changeCount += run.events.filter(({ event }) => event.kind === "config" && event.config.autoLeave).length;
   }
   assert.ok(changeCount > 50, `${changeCount}`);
-});
-
-Deno.test("progress saved by step index opens the same step after others were inserted", () => {
-  const [lesson] = readCourse(["18-two-majorities"]).lessons;
-  const stored = { slug: lesson!.slug, revealed: true, said: { one: ["B"] }, decidedAt: { none: 0 } };
-
-  const runs = [0, 1, 2, 3, 4].map((step) => new LessonRun(lesson!, { ...stored, step }));
-
-  assert.deepEqual(runs.map(({ step }) => step?.id), ["jump", "one", "joint", "leave", undefined]);
-  assert.deepEqual(runs[1]!.reveals().map(({ judgement }) => judgement.right), [true]);
-  assert.deepEqual(runs.map((run) => new LessonRun(lesson!, run.progress()).stepIndex), [0, 2, 5, 6, 9]);
 });

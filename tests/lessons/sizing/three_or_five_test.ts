@@ -27,13 +27,14 @@ pageTest("each size on which the reader stops writes fills in its row", "blank",
   await assertShown(cells, "2, 1, 2 of 3, 2, 1, 3 of 4, 3, 2, 3 of 5");
 });
 
-pageTest("the addresses of merged lessons open their steps", "blank", async ({ page, url }) => {
-  for (
-    const [address, step] of [["5", "four"], ["clean-cut/count", "half"], ["cost-of-size/1", "messages"]]
-  ) {
+pageTest("an address that names no lesson or step lists the lessons", "blank", async ({ page, url }) => {
+  for (const address of ["4", "4/2", "odd-sizes", "tolerance/2", "tolerance/revive", "explain/sizing"]) {
+    await page.goto(`${url}#/learn/tolerance/half`);
+    await page.waitForSelector("[data-lesson='04-tolerance'][data-step=half]");
+
     await page.goto(`${url}#/learn/${address}`);
-    await page.waitForSelector(`[data-lesson='04-tolerance'][data-step=${step}]`);
+
+    await page.getByText("There is no lesson or step at this address.").waitFor();
+    await page.getByRole("link", { name: /three or five/i }).waitFor();
   }
-  await page.goto(`${url}#/learn/tolerance/revive`);
-  await page.waitForSelector("[data-lesson='09-crash'][data-step=revive]");
 });

@@ -12,7 +12,7 @@ pageTest(
   { opens: "blank", reducedMotion: "reduce" },
   async ({ page, url }) => {
     const press = (name: string) => page.getByRole("button", { name }).click();
-    await page.goto(`${url}#/learn/explain/sizing?seed=abc`);
+    await page.goto(`${url}#/learn/tolerance/your-turn?seed=abc`);
     await page.getByText("This address names no brief").waitFor();
     await page.getByRole("link", { name: yourTurnEn.another }).click();
     await page.waitForURL(/your-turn\?seed=\d{5}$/);
@@ -33,7 +33,7 @@ pageTest(
 );
 
 pageTest("an address that leads nowhere says so", "blank", async ({ page, url }) => {
-  for (const address of ["#/lab/cheap", "#/learn/tolerance/never", "#/sizes"]) {
+  for (const address of ["#/lab/cheap", "#/setup/check", "#/sizes"]) {
     await page.goto(url + address);
 
     await page.locator("[data-notice]").getByText(`There is nothing at ${address},`).waitFor();

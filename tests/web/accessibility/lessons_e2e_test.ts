@@ -22,7 +22,7 @@ browserTest("the lessons break no rule of axe", "blank", async ({ page, url }) =
   await page.goto(`${url}#/learn`);
   await page.getByRole("heading", { name: learnEn.title }).waitFor();
   await checkAxe(page);
-  await page.getByRole("link", { name: lessonCalled("1").texts.en.question }).click();
+  await page.getByRole("link", { name: lessonCalled("meet-the-crew").texts.en.question }).click();
   await waitForPhase(page, "asking");
   await checkAxe(page);
   await page.getByRole("link", { name: "Three members, one leader" }).click();
@@ -57,7 +57,7 @@ browserTest("the lessons break no rule of axe", "blank", async ({ page, url }) =
   await page.getByRole("checkbox").first().check();
   await checkAxe(page);
 
-  const lesson = lessonCalled("10"),
+  const lesson = lessonCalled("static-start"),
     card = page.locator("[data-card=etcd2]"),
     log = page.locator("[data-log=etcd2]");
   const start = (name: string) =>

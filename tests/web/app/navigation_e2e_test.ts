@@ -47,7 +47,7 @@ browserTest("an abandoned link does not replace a lesson's cluster", "blank", as
     page.goto(`${url}#/run?n=7`, { waitUntil: "commit" }),
   ]);
   await page.getByRole("navigation", { name: "Pages" }).waitFor();
-  await page.evaluate(() => location.hash = "#/learn/two-sites/even");
+  await page.evaluate(() => location.hash = "#/learn/forced-recovery/even");
   await committed(page);
 
   release();
@@ -88,7 +88,7 @@ browserTest(
 
     await page.keyboard.press("Escape");
     blocked = /./;
-    await page.goto(`${url}#/learn/two-sites/even`);
+    await page.goto(`${url}#/learn/forced-recovery/even`);
     await alertsOf(page).waitFor();
     blocked = null;
     await page.getByRole("button", { name: "Try again" }).click();

@@ -17,7 +17,9 @@ browserTest(
     const workers: string[] = [];
     page.on("worker", (worker) => workers.push(worker.url()));
 
-    for (const pageName of ["setup", "write", "learn", "possible", "gallery", "logs", "learn/1"]) {
+    for (
+      const pageName of ["setup", "write", "learn", "possible", "gallery", "logs", "learn/meet-the-crew"]
+    ) {
       await page.goto("about:blank");
       await page.goto(`${url}#/${pageName}`);
       await page.locator("h1").first().waitFor();

@@ -88,9 +88,6 @@ browserTest("a lesson's page folds its answers, and leads to the lesson", "blank
     "href",
     "../../?lang=en#/learn/two-sites",
   );
-  // The page of a merged lesson leads to its successor.
-  await page.goto(`${url}zh/lessons/odd-sizes/`);
-  await page.getByRole("heading", { name: "三个还是五个？", exact: true }).waitFor();
 });
 
 browserTest("the guide has the site's menu, theme switch and search", "blank", async ({ page, url }) => {

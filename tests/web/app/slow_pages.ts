@@ -12,7 +12,7 @@ export const PAGES: Readonly<Record<string, string>> = {
   "setup": "SetupPage",
   "learn": "LearnPage",
   "lab": "SizingPage",
-  "learn/two-sites/even": "LearnPage",
+  "learn/forced-recovery/even": "LearnPage",
   "run?n=7": "run_modules",
   "gallery": "GalleryPage",
   "moments/split-vote": "MomentsPage",

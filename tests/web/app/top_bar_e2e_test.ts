@@ -48,7 +48,7 @@ for (const width of [1280, 390]) {
   for (
     const [from, to] of [[null, "learn"], ["setup", "lab"], [null, "run?n=7"], [
       "setup",
-      "learn/two-sites/even",
+      "learn/forced-recovery/even",
     ]]
   ) {
     browserTest(
@@ -102,7 +102,7 @@ browserTest(
   '"All controls" keeps the focus between the top bar and a lesson',
   "blank",
   async ({ page, url }) => {
-    await page.goto(`${url}#/learn/two-sites/even`);
+    await page.goto(`${url}#/learn/forced-recovery/even`);
     const toggle = (within: string) => page.locator(within).getByRole("switch", { name: "All controls" });
 
     await toggle(".top-bar").press("Enter");

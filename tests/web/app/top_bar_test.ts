@@ -14,7 +14,7 @@ pageTest("a page's part of the top bar leaves with the page", "blank", async ({ 
     await page.locator("[data-lesson-row]").first().waitFor();
     const plain = await bar.textContent();
 
-    for (const name of ["gallery", "run?n=7", "learn/two-sites/even", "setup/machines"]) {
+    for (const name of ["gallery", "run?n=7", "learn/forced-recovery/even", "setup/machines"]) {
       await page.goto(`${url}#/${name}`);
       await expect(bar).not.toHaveText(plain);
       await expect(bar).toHaveCount(1);

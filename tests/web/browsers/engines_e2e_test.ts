@@ -114,7 +114,7 @@ const JOURNEYS: Readonly<Record<string, (visitor: Visitor) => Promise<void>>> = 
   },
 
   async "a lesson takes a guess and plays its step"(visitor) {
-    await visitor.go("#/learn/8/etcd");
+    await visitor.go("#/learn/stale-leader/etcd");
     await visitor.click("button[data-option=B]");
     await visitor.until("the step's end", () => {
       flotilla.speed(20);

@@ -129,7 +129,7 @@ browserTest("on a phone an overlay closes when another page opens", "site", asyn
   await page.getByRole("button", { name: "Skip the intro" }).click();
   await page.getByRole("switch").check();
   // Two lessons share one stage; the lab has none.
-  for (const hash of ["#/learn/2", "#/learn/1/crash", "#/"]) {
+  for (const hash of ["#/learn/election", "#/learn/meet-the-crew/crash", "#/"]) {
     await page.locator("nav.tabs").getByRole("button", { name: "Cluster" }).click();
     await page.locator("[data-member]").first().dispatchEvent("click");
     await sheet.waitFor();

@@ -2,6 +2,8 @@
 // A seeded, impatient visitor who clicks, taps, types, drags and navigates at random. Live members have clocks of
 // their own, so a seed does not repeat a visit exactly; each fault is reported with the steps before it.
 
+import { lessonName } from "#core/teaching/lessons/evidence/mod.ts";
+import { lessonSlugs } from "#lessons/course.ts";
 import type { Page } from "playwright-core";
 import { Prng } from "#core/base/prng.ts";
 import { verbatim } from "#core/base/reason.ts";
@@ -18,7 +20,7 @@ export interface Visit extends Habits {
   readonly locale: string;
 }
 
-const LESSONS = Array.from({ length: 24 }, (_, at) => `learn/${at + 1}`);
+const LESSONS = lessonSlugs().map((slug) => `learn/${lessonName(slug)}`);
 const OTHER_PAGES = [
   "incidents/quota-full",
   "setup/machines",

@@ -1,6 +1,6 @@
 <script lang="ts">
 // The course index: one path through the course, with the other lessons folded under it.
-import { COURSE_PATH, OWN_CLUSTER } from "#core/teaching/lessons/course/lesson.ts";
+import { COURSE_PATH } from "#core/teaching/lessons/course/lesson.ts";
 import type { GlossaryTerm, Lesson } from "#core/teaching/lessons/mod.ts";
 import { saveFile } from "#web/kit/save_file.ts";
 import type { LearnStrings } from "./en.ts";
@@ -15,7 +15,7 @@ interface Props {
   readonly course: { readonly glossary: readonly GlossaryTerm[]; readonly lessons: readonly Lesson[] };
   readonly progress: CourseProgress;
   readonly text: LearnStrings;
-  /** The address names a lesson that does not exist. */
+  /** The address names a lesson or a step that does not exist. */
   readonly unknown: boolean;
 }
 let { course, progress, text, unknown }: Props = $props();
@@ -29,10 +29,6 @@ const doneIn = (lessons: readonly Lesson[]) =>
 const current = $derived(
   course.lessons.find((lesson) => progress.stateOf(lesson.slug) === "begun") ??
     course.lessons.find((lesson) => progress.stateOf(lesson.slug) === "new"),
-);
-/** In release 0.5.0 the path ends with "real-thing", so its finished progress leaves one lesson open. */
-const hasNewEnding = $derived(
-  progress.stateOf("real-thing") === "done" && progress.stateOf(OWN_CLUSTER) === "new",
 );
 const exam = $derived(progress.records.get(EXAM_SLUG));
 /** Older results were saved without a question count. Those exams had ten questions. */
@@ -52,7 +48,6 @@ const save = () => saveFile("flotilla-progress.json", "application/json", progre
       </span>
       <b data-done={doneIn(path)}>{text.progress(doneIn(path), path.length)}</b>
     </p>
-    {#if hasNewEnding}<p class="sub mb-12">{text.newEnding}</p>{/if}
     <LessonList lessons={path} {current} {progress} {text} />
     <h2 class="text-xl mt-24 mb-8">{text.beyond}</h2>
     {#each parts as part (part)}

@@ -35,8 +35,6 @@ export const learnEn = {
   shortRoute: "The ten-minute route",
   ifNeeded: "If you need it",
   beyond: "Go deeper",
-  newEnding:
-    "Lesson 7 is new, and lessons 1, 3 and 6 have new steps. The former lesson 7, which you have finished, is now under “Go deeper”.",
   map: {
     title: "Glossary",
     count: (met: number) => `${met} so far`,
@@ -60,7 +58,7 @@ export const learnEn = {
   stepOf: (step: number, all: number) => `Step ${step} of ${all}`,
   steps: "Steps",
   back: "All lessons",
-  unknown: "There is no such lesson. Here is the full list.",
+  unknown: "There is no lesson or step at this address. Here is the full list.",
   story: "About this step",
   background: "Background",
   getFlotilla: "How to get Flotilla",

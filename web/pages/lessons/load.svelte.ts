@@ -2,8 +2,8 @@
 
 import { course } from "virtual:lessons";
 import { EXAM_SLUG } from "../../addresses/exam.ts";
-import { lessonNamed } from "../../addresses/lessons.ts";
-import { EXPLAIN_SLUG, SHEET_SLUG } from "../../addresses/revise.ts";
+import { LESSON_END, lessonNamed, stepIndexOf } from "../../addresses/lessons.ts";
+import { EXPLAIN_SLUG, POINT_RUNS, SHEET_SLUG } from "../../addresses/revise.ts";
 import { YOUR_TURN } from "../../addresses/your_turn.ts";
 import { download } from "../../base/download.ts";
 import type { LoadedPage, Part } from "#web/app/router.svelte.ts";
@@ -31,12 +31,15 @@ export async function load(
   session: Session,
 ): Promise<Partial<LoadedPage>> {
   await progress.ready;
-  const lesson = name === undefined ? null : lessonNamed(course.lessons, name, step);
-  // "Your turn" also has the released address of the free-text question on sizing.
-  const isYourTurn = name === EXPLAIN_SLUG ? step === "sizing" : step === YOUR_TURN && lesson?.sizes.length;
+  // Without a lesson or a subpage, the page says that the address is unknown, and lists the lessons.
+  const list = { props: { progress } };
+  if (name === EXPLAIN_SLUG && step !== undefined && !Object.hasOwn(POINT_RUNS, step)) return list;
+  const lesson = name === undefined ? null : lessonNamed(course.lessons, name);
+  const isYourTurn = step === YOUR_TURN && lesson?.sizes.length;
   const subpage = isYourTurn ? () => import("./your_turn/YourTurn.svelte") : SUBPAGES.get(name ?? "");
   if (subpage !== undefined) return { props: { progress, Subpage: (await download(subpage)).default } };
-  if (lesson === null) return { props: { progress } };
+  if (lesson === null) return list;
+  if (step !== undefined && step !== LESSON_END && stepIndexOf(lesson, step) === null) return list;
   const { default: OpenLesson, enterLesson, openedLesson } = await download(lessonCode);
   return {
     props: {

@@ -5,7 +5,7 @@ import { withDesign } from "#core/teaching/lessons/course/own_design.ts";
 import type { Scope } from "#web/app/router.svelte.ts";
 import { hashOf } from "#web/addresses/place.ts";
 import type { Session } from "#web/watch/state/session.ts";
-import { LESSON_END, lessonNameOf, stepNamed } from "../../addresses/lessons.ts";
+import { LESSON_END, lessonNameOf, stepIndexOf } from "../../addresses/lessons.ts";
 import { LessonSession } from "./lesson_session.svelte.ts";
 import type { CourseProgress } from "./progress.svelte.ts";
 import { ownPlacement } from "./your_turn/attempts.ts";
@@ -22,8 +22,6 @@ export function enterLesson(
   const { place: { path, query }, signal } = scope;
   const lesson = named.slug === OWN_CLUSTER ? withOwnDesign(named, progress, query) : named;
   const step = stepIndexIn(path, { lesson, progress });
-  const isUnknown = step === null && path.length > 1 && path[1] !== LESSON_END;
-  if (isUnknown) session.page.reportUnknown(["learn", ...path]);
   if (current?.lesson !== lesson) {
     // A drawer left open in the playground would take the space of the question.
     session.panels.closeDrawers();
@@ -37,7 +35,7 @@ export function enterLesson(
     else current.goTo(step);
   }
   if (session.page.phone) session.panels.showPhoneTab("lesson");
-  if (step !== null || isUnknown) return;
+  if (step !== null) return;
   // A lesson's own address means "where I was". Back needs one that keeps its meaning.
   scope.replace(hashOf("learn", query, [lessonNameOf(lesson), current.view.step?.id ?? LESSON_END]));
 }
@@ -48,8 +46,7 @@ function stepIndexIn(
   { lesson, progress }: { lesson: Lesson; progress: CourseProgress },
 ): number | null {
   if (path[1] === LESSON_END && progress.records.get(lesson.slug)?.done) return lesson.steps.length;
-  const named = stepNamed(lesson, path);
-  return named === null ? null : lesson.steps.findIndex(({ id }) => id === named);
+  return stepIndexOf(lesson, path[1]);
 }
 
 /** The open lesson stays while its design is the same. */

@@ -3,7 +3,7 @@
 import type { LessonProgress } from "#core/teaching/lessons/mod.ts";
 import { PROGRESS } from "#workers/browser/record_store.ts";
 import { StoredRecords } from "#web/kit/stored_records.svelte.ts";
-import { MERGED_LESSONS, MOVED_STEPS } from "#core/teaching/lessons/course/merged_lessons.ts";
+import { followMovedSteps, withStepId } from "./released_progress.ts";
 
 /** The stored record of one lesson. */
 export interface LessonRecord {
@@ -15,7 +15,7 @@ export interface LessonRecord {
 export class CourseProgress extends StoredRecords<LessonRecord> {
   constructor() {
     super(PROGRESS, asRecord);
-    void this.ready.then(() => adoptMerged(this.records));
+    void this.ready.then(() => followMovedSteps(this.records));
   }
 
   save(progress: LessonProgress, done: boolean): Promise<boolean> {
@@ -29,21 +29,6 @@ export class CourseProgress extends StoredRecords<LessonRecord> {
   }
 }
 
-/** Fills in a missing record from that of a merged lesson or a moved step. The old records stay as they are. */
-export function adoptMerged(records: Map<string, LessonRecord>): void {
-  const moved = MOVED_STEPS.filter(({ from, into }) => records.get(from)?.progress.stepId === into.step);
-  for (
-    const { slug, into } of [...MERGED_LESSONS, ...moved.map(({ from, into }) => ({ slug: from, into }))]
-  ) {
-    const old = records.get(slug);
-    if (old === undefined || records.has(into.slug)) continue;
-    records.set(into.slug, {
-      progress: { ...old.progress, slug: into.slug, stepId: into.step },
-      done: false,
-    });
-  }
-}
-
 /** Checks a record that was read: another version of the page may have written it. */
 export function asRecord(value: unknown, slug: string): LessonRecord | null {
   const { progress, done } = (value ?? {}) as Partial<LessonRecord>;
@@ -53,5 +38,5 @@ export function asRecord(value: unknown, slug: string): LessonRecord | null {
   const fits = Number.isInteger(step) && typeof revealed === "boolean" && isObject(said) &&
     isObject(decidedAt) &&
     Object.values(said).every(Array.isArray);
-  return fits ? { progress, done } : null;
+  return fits ? { progress: withStepId(progress), done } : null;
 }

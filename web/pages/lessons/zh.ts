@@ -32,7 +32,6 @@ export const learnZh: LearnStrings = {
   shortRoute: "十分钟速成",
   ifNeeded: "按需选学",
   beyond: "深入学习",
-  newEnding: "第 7 课是新增的，第 1、3、6 课也加了新步骤。你学完的原第 7 课已移到“深入学习”。",
   map: {
     title: "学到的词",
     count: (met) => `${met} 个`,
@@ -55,7 +54,7 @@ export const learnZh: LearnStrings = {
   stepOf: (step, all) => `第 ${step} 步，共 ${all} 步`,
   steps: "步骤",
   back: "全部课程",
-  unknown: "没有这一课。现有的都在这里。",
+  unknown: "这个地址没有对应的课程或步骤。现有的课程都在这里。",
   story: "这一步的说明",
   background: "背景",
   getFlotilla: "如何获取 Flotilla",

@@ -1,10 +1,18 @@
 <script module lang="ts">
 import type { Place } from "#web/addresses/place.ts";
+import type { Session } from "#web/watch/state/session.ts";
 import { FIRST_FORM, formToQuery } from "./form.ts";
 import { type Section, SECTIONS, setupHash } from "./sections.ts";
 
-export function load(place: Place) {
-  return { props: { section: sectionOf(place) } };
+export function load(place: Place, { page }: Session) {
+  const section = sectionOf(place);
+  const [named = section] = place.path;
+  return {
+    props: { section },
+    enter: () => {
+      if (named !== section) page.reportUnknown(["setup", named]);
+    },
+  };
 }
 
 /** A link that describes a cluster is for the form, even without the section's name. */

@@ -126,8 +126,6 @@ export interface LessonStep {
   readonly showsTimes: boolean;
   /** The picture shows plain servers and their data, for a reader who knows no roles or terms yet. */
   readonly showsServers: boolean;
-  /** Added to a released lesson. Addresses and progress that name a step by its position skip it. */
-  readonly isInserted: boolean;
   /** Scenario text that sets the stage for this step; empty to continue from the end of the step before. */
   readonly setUp: string;
   /** The scenario text of all goals. It makes every condition true that can become true. */
@@ -184,10 +182,6 @@ export interface Lesson {
   readonly guide: string | null;
   /** Parts of the product that some condition needs and that are not built yet. */
   readonly needs: readonly string[];
-  /**
-   * The step ids of older releases, which saved progress by step index. Empty if `isInserted` marks all newer steps.
-   */
-  readonly was: readonly string[];
   readonly steps: readonly LessonStep[];
   /** The title and the question, and a description of the random events that the set-up has fixed. */
   readonly texts: Readonly<Record<Language, LessonText>>;

@@ -33,7 +33,6 @@ const LINE_WORDS = [
   "after:",
   "guide:",
   "needs:",
-  "was:",
   "sizes:",
   "step",
   "predict",
@@ -42,7 +41,6 @@ const LINE_WORDS = [
   "board",
   "moves",
   "optional",
-  "inserted",
 ];
 
 export interface PlannedStep {
@@ -57,7 +55,6 @@ export interface PlannedStep {
   showsVersion: boolean;
   showsTimes: boolean;
   showsServers: boolean;
-  isInserted: boolean;
 }
 
 export interface Plan {
@@ -66,7 +63,6 @@ export interface Plan {
   after: number | null;
   guide: string | null;
   needs: readonly string[];
-  was: readonly string[];
   sizes: readonly number[];
   readonly steps: PlannedStep[];
 }
@@ -85,7 +81,6 @@ export function readPlan(text: string, problems: Problem[]): Plan {
     after: null,
     guide: null,
     needs: [],
-    was: [],
     sizes: [],
     steps: [],
   };
@@ -106,7 +101,6 @@ export function readPlan(text: string, problems: Problem[]): Plan {
       if (!(Number.isInteger(plan.after) && plan.after > 0)) fail("expected after: with a lesson's number");
     } else if (word === "needs:") plan.needs = rest.map((need) => need.replace(/,$/, ""));
     else if (word === "guide:") plan.guide = rest.join(" ");
-    else if (word === "was:") plan.was = rest;
     else if (word === "sizes:") {
       plan.sizes = rest.map(Number);
       if (!/^[3-5]( [3-5]){1,2}$/.test(rest.join(" "))) {
@@ -153,7 +147,6 @@ function emptyStep(id: string): PlannedStep {
     showsVersion: false,
     showsTimes: false,
     showsServers: false,
-    isInserted: false,
   };
 }
 
@@ -164,7 +157,6 @@ function readStepSetting(
 ): void {
   if (word === "board") step.board = readBoard(rest, fail);
   else if (word === "moves") step.moves = readMoves(rest, fail);
-  else if (word === "inserted") step.isInserted = true;
   else if (word === "optional") step.optional = true;
   else if (word !== "show") fail(`"${word}" is not understood${suggestion(word, LINE_WORDS)}`);
   else if (rest.join() === "ballot") step.showsBallot = true;

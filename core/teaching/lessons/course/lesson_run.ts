@@ -18,7 +18,7 @@ import {
 } from "./lesson.ts";
 import { parseScenario } from "../parse.ts";
 import { matchGoal } from "./goal_match.ts";
-import { type LessonProgress, savedStepId, savedStepIndex } from "./saved_step.ts";
+import { type LessonProgress, savedStepIndex } from "./saved_step.ts";
 import { LANGUAGES } from "#core/base/language.ts";
 
 export type LessonPhase = "asking" | "running" | "revealed" | "done";
@@ -68,10 +68,7 @@ export class LessonRun {
   constructor(lesson: Lesson, from?: LessonProgress) {
     this.lesson = lesson;
     const index = from?.slug === lesson.slug ? savedStepIndex(lesson, from) : null;
-    // The answers to a step that has moved away do not belong to the one that follows it.
-    const kept = index !== null && savedStepId(lesson, from!) === (lesson.steps[index]?.id ?? "")
-      ? from
-      : null;
+    const kept = index === null ? null : from;
     this.#step = index ?? 0;
     const step = lesson.steps[this.#step];
     const knows = (id: string) => step?.conditions.some((condition) => condition.id === id) ?? false;

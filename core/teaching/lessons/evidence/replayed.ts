@@ -257,11 +257,6 @@ export const CLAIMS: Readonly<Record<string, Claim>> = {
     zh: "两个坏掉的成员还在列表里时无法写入；移除之后，同样两个成员就能写入。",
     observations: [timesOut("put x 1 at=n1"), succeeds("put x 2")],
   },
-  "committed-gone/only": {
-    en: "After the leader and a follower are killed, the new leader returns the committed value.",
-    zh: "领导者和一个跟随者被杀掉后，新领导者仍返回已提交的值。",
-    observations: [["get x", "x=1", "not found"]],
-  },
   "moving-members/move": {
     en:
       "After a member is added in a third site and one is removed from the first, writes survive the loss of the first site.",

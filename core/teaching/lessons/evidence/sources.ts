@@ -104,7 +104,6 @@ export const LESSON_SOURCES: Readonly<Record<string, readonly Source[]>> = {
   "database-growth": [MAINTENANCE],
   "slow-disk": [HARDWARE, FAQ],
   "real-thing": [CLUSTERING, RECONFIGURATION],
-  "committed-gone": [thesis("3.6")],
   "longest-outage": [thesis("6.2")],
   "no-leader": [FAILURES],
 };

@@ -13,9 +13,8 @@ import { SimRun } from "#core/cluster/timeline/run.ts";
 import { readCourse } from "#lessons/course.ts";
 import { MOMENTS, scriptedRun, stillOf } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
-import { lessonNameOf } from "#web/addresses/lessons.ts";
+import { embedStepOf, lessonNameOf, stepIndexOf } from "#web/addresses/lessons.ts";
 import { stillSvg } from "#web/watch/parts/share/embed/still_svg.ts";
-import { MERGED_LESSONS } from "#core/teaching/lessons/course/merged_lessons.ts";
 
 /** The gallery shows a rule this long before the end of its run. */
 const BEFORE_MS = 40;
@@ -48,10 +47,7 @@ function rules(): readonly (readonly [string, SimRun])[] {
   });
 }
 
-/**
- * The initial cluster of each lesson, or `usual` if the reader starts it. Each is listed twice, because a URL
- * can identify a lesson by number or by name.
- */
+/** The initial cluster of each lesson, or `usual` if the reader starts it. */
 function lessons(usual: SimRun): readonly (readonly [string, SimRun])[] {
   return readCourse().lessons.flatMap((lesson) => {
     let run: SimRun | null = null;
@@ -62,14 +58,10 @@ function lessons(usual: SimRun): readonly (readonly [string, SimRun])[] {
         return new RecordedRun(run, reporter);
       },
     });
-    for (const { setUp } of lesson.steps.filter(({ isInserted }) => !isInserted)) {
+    for (const { setUp } of lesson.steps.slice(stepIndexOf(lesson, embedStepOf(lesson))!)) {
       if (run === null) { for (const { command } of parseScenario(setUp)) runner.run(command); }
     }
-    const names = lesson.number === null ? [] : [lesson.number, lessonNameOf(lesson)];
-    for (const { number, name, into } of MERGED_LESSONS) {
-      if (into.slug === lesson.slug && number !== null) names.push(number, name);
-    }
-    return names.map((name) => [`lesson-${name}`, run ?? usual] as const);
+    return lesson.number === null ? [] : [[`lesson-${lessonNameOf(lesson)}`, run ?? usual] as const];
   });
 }
 
