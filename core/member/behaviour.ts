@@ -67,6 +67,13 @@ const FIXES = {
   judgesByCurrentList: 5,
   /** The history kept for watches holds each change once, and counts only beyond the store's earlier size. */
   keepsChangesOnce: 5,
+  /**
+   * A membership change is refused if an election comes between its arrival and its proposal, and counts only the
+   * peers that were heard in the present term. It keeps its first deadline.
+   */
+  judgesWithinTerm: 6,
+  /** A compaction keeps the deletions of its own revision at every cluster version, and not only from 3.5 on. */
+  keepsDeletions: 6,
 } as const;
 
 export type Fix = keyof typeof FIXES;

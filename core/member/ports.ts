@@ -42,8 +42,8 @@ export interface Network {
    */
   sendSnapshot?(message: Message): void;
   /**
-   * The peers that count as connected, which is how etcd judges a membership change. If omitted, the leader
-   * judges it by the messages that it has received, so a crashed peer counts as up for two election timeouts.
+   * The peers that count as connected, which is how etcd judges a membership change. If omitted, a member goes by
+   * the messages that it has received, so a crashed peer counts as up for two election timeouts.
    */
   connectedPeers?(): readonly MemberId[];
   /** Replaces the list of members to keep connections to. */

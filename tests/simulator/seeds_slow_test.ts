@@ -10,8 +10,8 @@ import type { SimObserver, Simulator, TraceRecord } from "#core/cluster/sim/simu
 /** The seeds up to 200 that cover each fault and recovery outcome eight times with few events, and some more. */
 // deno-fmt-ignore
 const SEEDS = [
-  3, 4, 8, 9, 10, 14, 19, 20, 21, 22, 24, 29, 30, 34, 43, 51, 60, 63, 67, 74, 77, 80, 82, 88, 108, 114, 117, 126,
-  142, 155, 157, 158, 165, 171, 172, 177, 185, 190, 192, 197,
+  3, 4, 6, 8, 9, 10, 13, 14, 19, 20, 21, 22, 24, 27, 29, 30, 34, 41, 43, 48, 51, 60, 63, 67, 74, 77, 80, 82, 88,
+  108, 114, 117, 126, 142, 155, 157, 158, 165, 171, 172, 177, 185, 190, 192, 197,
 ];
 /** Each fault and recovery outcome must occur in this many seeds. Add a seed if a change makes one rarer. */
 const OCCURRENCES_MIN = 5;

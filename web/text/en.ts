@@ -96,9 +96,10 @@ export const en = {
     remove: (name: string) => `Remove ${name}`,
     sites: "Start over, or place the members in sites",
     refused: {
-      add: "The cluster refused: too few voters are up and connected for a quorum of the larger cluster.",
+      add:
+        "The cluster refused: too few voters were known to be connected for a quorum of the larger cluster.",
       remove:
-        "The cluster refused: without that member, too few connected voters would be left for a quorum.",
+        "The cluster refused: without that member, too few voters were known to be connected for a quorum.",
     },
     notChanged: (why: string) => `The change was not confirmed (${why}).`,
     startOverAsk: (size: number) => `Replace this cluster with a new one of ${size}?`,

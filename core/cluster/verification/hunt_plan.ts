@@ -43,8 +43,8 @@ const SECOND_OPINION_EVERY = 8;
  */
 const BANDWIDTH_EVERY = 8;
 
-/** One seed in this many also changes the cluster's timing. */
-const TIMING_EVERY = 5;
+/** One seed in this many also changes the cluster's timing. It shares no factor with the others, so all pairs occur. */
+const TIMING_EVERY = 7;
 
 /** Timing, rules and limits are those that the page allows, so that every failing run can be opened there. */
 export function drawHuntPlan(seed: number): HuntPlan {

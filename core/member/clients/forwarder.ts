@@ -9,9 +9,9 @@ import type { MemberOptions } from "../options.ts";
 import type { Outbox } from "../outbox.ts";
 import type { Consensus } from "../replication/consensus.ts";
 import type { PeerResponse } from "../wire/peer_request_codec.ts";
+import type { EarlierMembershipJudge } from "./earlier_membership_judge.ts";
 import type { ForwardedRequests } from "./forwarded_requests.ts";
 import type { LocalRequests } from "./local_requests.ts";
-import type { MembershipJudge } from "./membership_judge.ts";
 import type { PendingRequest, PendingRequests } from "./pending_requests.ts";
 import { isForLeader, isQuorumQuery, type LeaderRequest } from "./request_kinds.ts";
 import type { Responder } from "./responder.ts";
@@ -23,7 +23,8 @@ interface Parts {
   readonly forwarded: ForwardedRequests;
   /** Answers requests from this member's own state. */
   readonly local: LocalRequests;
-  readonly judge: MembershipJudge;
+  /** Only stored runs have one. Their followers may ask the leader to approve a membership change. */
+  readonly earlierJudge: EarlierMembershipJudge | null;
   readonly responder: Responder;
   /** Handles a request as if it had just arrived at this member. */
   readonly serveHere: (requestId: number, request: ClientRequest, credentials: Credentials | null) => void;
@@ -63,7 +64,9 @@ export class Forwarder {
         forwarded.remove(requestId);
       } else if (leads) {
         forwarded.remove(requestId);
-        const credentials = pending.take(requestId)?.credentials ?? null;
+        const credentials = pending.get(requestId)?.credentials ?? null;
+        const keepsDeadline = request.kind === "memberPromote" && !this.#parts.earlierJudge;
+        if (!keepsDeadline) pending.take(requestId);
         serveHere(requestId, request, credentials);
       } else {
         this.#send(requestId, request);
@@ -90,18 +93,17 @@ export class Forwarder {
   }
 
   #serve(message: ReceivedPeerRequest): void {
-    const { consensus, forwarded, local, judge, responder, serveHere } = this.#parts;
+    const { consensus, forwarded, local, earlierJudge, responder, serveHere } = this.#parts;
     const requestId = forwarded.receive(message);
     if (requestId === null) return;
     const { request } = message;
     if (!consensus.leads) return responder.sendLast(requestId, ETCD_ERRORS.notLeader);
     // The forwarding member has checked its client's permissions.
     const credentials: Credentials = { kind: "member" };
-    if (!isQuorumQuery(request)) return serveHere(requestId, request, credentials);
+    if (!earlierJudge || !isQuorumQuery(request)) return serveHere(requestId, request, credentials);
     // The leader only checks that a quorum survives this membership change. "done" is its approval.
-    // Servers of release 0.10.0 and earlier ask for it too.
     const asked = predates(this.#options, "judgesByCurrentList") ? { request } : message;
-    const refusal = local.answerLocally(request, credentials) ?? judge.refusalOf(asked);
+    const refusal = local.answerLocally(request, credentials) ?? earlierJudge.refusalOf(asked);
     responder.respond(requestId, refusal ?? { kind: "done" });
   }
 

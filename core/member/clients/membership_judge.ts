@@ -1,115 +1,227 @@
-// Decides whether a client's membership change may be proposed. A member's own list can lack a change that another
-// member has acknowledged, so it first catches up, as for a linearizable read. membership_rules.ts has the rules.
+// Holds a client's membership change until it is refused or proposed. It is judged by facts of one term:
+//
+//   1. The member catches up, as for a linearizable read. Its list then has every acknowledged change.
+//   2. The quorum must survive the change, by the peers that were connected when it arrived (membership_rules.ts).
+//   3. It must also survive by those of them that were heard in this term. A leader that hangs or is cut off closes
+//      no connection, so it still looks connected after it has been replaced.
+//
+// A change is refused if the term changes meanwhile. etcd proposes at once, and loses the proposal with its leader.
 
 import { ETCD_ERRORS, type EtcdError } from "../../base/etcd_error.ts";
 import type { MemberId } from "../../base/ids.ts";
-import { predates } from "../behaviour.ts";
 import type { MembershipChange } from "../membership/cluster_members.ts";
 import {
   hasConnectedQuorum,
+  isLearnerBehind,
   refusalByConnections,
-  refusalOfMembershipChange,
+  votersOf,
 } from "../membership/membership_rules.ts";
 import type { MemberOptions } from "../options.ts";
-import { DEFAULT_RELEASE } from "../release.ts";
 import type { Consensus } from "../replication/consensus.ts";
-import type { PendingRequest } from "./pending_requests.ts";
+import type { IncomingRequest, PendingRequest, PendingRequests } from "./pending_requests.ts";
+import type { ReadQueue } from "./read_queue.ts";
 import { isQuorumQuery, membershipChangeOf } from "./request_kinds.ts";
+import type { Responder } from "./responder.ts";
 
-/** A request of one of the four kinds that change the members. */
-export type AskedChange = Pick<PendingRequest, "request" | "connectedPeers">;
+/** Where the network reports no connections, a peer counts for this many election timeouts after its last message. */
+const SILENT_ELECTIONS_MAX = 2;
 
-export class MembershipJudge {
+export interface Judge {
+  begin(incoming: IncomingRequest): void;
+  /** The read round of a waiting change has ended. */
+  onCaughtUp(change: PendingRequest): void;
+  tick(): void;
+  /** Call this at the end of a step. It returns whether a change was proposed since the last call. */
+  serve?(): boolean;
+  /** The error for a change that was still waiting at its deadline. */
+  timeoutOf(change: PendingRequest): EtcdError;
+}
+
+export interface JudgeParts {
+  readonly consensus: Consensus;
+  readonly pending: PendingRequests;
+  readonly reads: ReadQueue;
+  readonly responder: Responder;
+  /** Makes a request pending. */
+  readonly hold: (incoming: IncomingRequest) => void;
+  readonly submit: (incoming: IncomingRequest) => void;
+  /** Sends a pending request to the leader. */
+  readonly forward: (incoming: IncomingRequest) => void;
+}
+
+export class MembershipJudge implements Judge {
   readonly #options: MemberOptions;
-  readonly #consensus: Consensus;
+  readonly #parts: JudgeParts;
+  /** The changes that may still wait. */
+  readonly #waiting: Set<number>;
+  /** False between steps. */
+  #hasProposed = false;
 
-  constructor(options: MemberOptions, consensus: Consensus) {
+  constructor(options: MemberOptions, parts: JudgeParts) {
     this.#options = options;
-    this.#consensus = consensus;
+    this.#parts = parts;
+    this.#waiting = new Set(parts.pending.capture().filter((one) => one.asked).map((one) => one.requestId));
   }
 
-  /** Whether the member must catch up before `refusalOf` counts. */
-  mustCatchUp(asked: AskedChange): boolean {
-    if (predates(this.#options, "judgesByCurrentList")) return false;
-    const { leads, raft, machine } = this.#consensus;
-    if (!leads) return asked.request.kind !== "memberPromote";
-    // A leader that has been replaced cannot commit what it accepts, so only its refusals need a quorum's word.
-    const hasAppliedAll = machine.applied === raft.commit && raft.termAt(machine.applied) === raft.term;
-    return !hasAppliedAll || this.refusalOf(asked) !== null || this.refusalWithoutQuorum(asked) !== null;
+  begin(incoming: IncomingRequest): void {
+    const { consensus: { leads, raft, ticks }, reads, responder, hold } = this.#parts;
+    if (incoming.request.kind === "memberPromote" && !leads) return this.#forward(incoming);
+    const refusal = this.#refusalWithoutQuorum(incoming);
+    if (refusal) return responder.respond(incoming.requestId, refusal);
+    hold({ ...incoming, catchesUp: true, asked: { term: raft.term, tick: ticks } });
+    this.#waiting.add(incoming.requestId);
+    reads.add(incoming.requestId);
   }
 
-  /** By this member's list as it is now; null if it has no objection. */
-  refusalOf(asked: AskedChange): EtcdError | null {
-    const { machine, raft, leads } = this.#consensus;
-    const { id, release = DEFAULT_RELEASE, strictReconfigCheck, learnerCountMax } = this.#options;
-    const change = this.#changeOf(asked);
-    if (change.kind === "promote" && !leads) return null;
-    if (asked.connectedPeers && change.kind !== "update") {
-      const trustsList = leads || !predates(this.#options, "judgesByCurrentList");
-      return this.#refusalByConnections(change, asked.connectedPeers) ??
-        (trustsList ? machine.members.check(change, learnerCountMax) : null);
+  onCaughtUp(change: PendingRequest): void {
+    const isDecided = this.#decide(change);
+    if (isDecided) return;
+    this.#parts.pending.add({ ...change, awaitsPeers: true });
+    this.#probeUnheard(change);
+  }
+
+  tick(): void {
+    const { ticks } = this.#parts.consensus;
+    const { electionTicks, heartbeatTicks } = this.#options.timing;
+    for (const change of this.#changes()) {
+      if (!change.awaitsPeers) {
+        // A leader that has lost its quorum steps down, and only then does its follower know.
+        const refusal = this.#refusalWithoutQuorum(change);
+        if (refusal) this.#refuse(change, refusal);
+      } else if (ticks - change.asked!.tick > SILENT_ELECTIONS_MAX * electionTicks) {
+        this.#refuse(change, ETCD_ERRORS.unhealthy);
+      } else if (ticks % heartbeatTicks === 0) {
+        this.#probeUnheard(change);
+      }
     }
-    return refusalOfMembershipChange(change, {
-      addsWithQuorum: release !== "3.4",
-      self: id,
-      members: machine.members,
-      strict: strictReconfigCheck,
-      learnerCountMax,
-      leads,
-      lastIndex: raft.lastIndex,
-      matchOf: (peer) => raft.status().progress.get(peer)?.match ?? 0,
-      isConnected: (peer) => !this.#isSilent(peer),
-    });
+  }
+
+  serve(): boolean {
+    if (this.#waiting.size === 0) return false;
+    for (const change of this.#changes()) if (change.awaitsPeers) this.#decide(change);
+    const hasProposed = this.#hasProposed;
+    this.#hasProposed = false;
+    return hasProposed;
+  }
+
+  timeoutOf(change: PendingRequest): EtcdError {
+    return this.#callsUnhealthy(change) ? ETCD_ERRORS.unhealthy : ETCD_ERRORS.timeout;
+  }
+
+  /** The changes that wait, without those that were answered, cancelled or proposed. */
+  *#changes(): Generator<PendingRequest> {
+    for (const requestId of this.#waiting) {
+      const change = this.#parts.pending.get(requestId);
+      if (change?.asked) yield change;
+      else this.#waiting.delete(requestId);
+    }
+  }
+
+  /** @returns false while the answer depends on peers that were not heard in this term. */
+  #decide(waiting: PendingRequest): boolean {
+    const { requestId, request, credentials } = waiting;
+    const incoming = { requestId, request, credentials };
+    const refusal = this.#refusalOf(waiting);
+    if (refusal) this.#refuse(waiting, refusal);
+    else if (request.kind === "memberPromote" && !this.#parts.consensus.leads) this.#forward(incoming);
+    else if (this.#survivesWithHeardPeers(waiting)) this.#submit(incoming);
+    else return false;
+    return true;
+  }
+
+  /** The checks come in etcd's order. */
+  #refusalOf(waiting: PendingRequest): EtcdError | null {
+    const { machine: { members }, raft, leads } = this.#parts.consensus;
+    const change = this.#changeOf(waiting);
+    if (this.#checksQuorum(waiting) && waiting.asked!.term !== raft.term) return ETCD_ERRORS.unhealthy;
+    if (change.kind === "promote") {
+      if (!leads) return null;
+      const match = raft.status().progress.get(change.id)?.match ?? 0;
+      const isBehind = members.get(change.id) && isLearnerBehind({ match, lastIndex: raft.lastIndex });
+      if (isBehind) return ETCD_ERRORS.learnerNotReady;
+    }
+    return this.#refusalWith(waiting, this.#connectedPeers(waiting)) ??
+      members.check(change, this.#options.learnerCountMax);
+  }
+
+  #survivesWithHeardPeers(waiting: PendingRequest): boolean {
+    const change = this.#changeOf(waiting);
+    const heard = this.#connectedPeers(waiting).filter((peer) => this.#isHeard(peer, waiting));
+    // The removed member may be running, although it was not heard. The others must be a quorum in any case.
+    return this.#refusalWith(waiting, change.kind === "remove" ? [...heard, change.id] : heard) === null;
+  }
+
+  /** A leader needs no probes, because its heartbeats ask already. */
+  #probeUnheard(change: PendingRequest): void {
+    const { consensus } = this.#parts;
+    if (consensus.leads) return;
+    for (const peer of this.#connectedPeers(change)) if (!this.#isHeard(peer, change)) consensus.probe(peer);
+  }
+
+  #isHeard(peer: MemberId, { connectedPeers }: IncomingRequest): boolean {
+    const { consensus } = this.#parts;
+    if (!consensus.isHeardInTerm(peer)) return false;
+    const silentTicksMax = SILENT_ELECTIONS_MAX * this.#options.timing.electionTicks;
+    return connectedPeers !== undefined || consensus.receivedTicksAgo(peer)! <= silentTicksMax;
   }
 
   /**
    * Ends the wait of a member that cannot catch up, because it is connected to neither a quorum nor a leader. Its
    * list may be outdated, so it never answers that a member exists or is missing.
    */
-  refusalWithoutQuorum(asked: AskedChange): EtcdError | null {
-    const { machine: { members }, raft: { leader } } = this.#consensus;
-    const { id, strictReconfigCheck } = this.#options;
-    // Without reports of connections, any member that has ever started may be connected.
-    const started = members.list().filter(({ name }) => name !== "").map((member) => member.id);
-    const peers = (asked.connectedPeers ?? started).filter((peer) => peer !== id);
-    if (peers.some((peer) => peer === leader) || hasConnectedQuorum(members, [id, ...peers])) return null;
-    const change = this.#changeOf(asked);
-    const refusal = this.#refusalByConnections(change, peers);
-    if (refusal || !asked.connectedPeers) return refusal;
-    if (!this.#callsUnhealthy(asked)) return leader === null ? ETCD_ERRORS.noLeader : null;
-    const removesVoter = change.kind === "remove" && started.includes(change.id) &&
-      !members.get(change.id)!.isLearner;
-    return strictReconfigCheck && removesVoter ? ETCD_ERRORS.unhealthy : null;
+  #refusalWithoutQuorum(incoming: IncomingRequest): EtcdError | null {
+    const { machine: { members }, raft: { leader } } = this.#parts.consensus;
+    const peers = this.#connectedPeers(incoming);
+    const reachesLeader = peers.some((peer) => peer === leader);
+    if (reachesLeader || hasConnectedQuorum(members, [this.#options.id, ...peers])) return null;
+    const refusal = this.#refusalWith(incoming, peers);
+    if (refusal || !incoming.connectedPeers) return refusal;
+    if (!this.#callsUnhealthy(incoming)) return leader === null ? ETCD_ERRORS.noLeader : null;
+    const change = this.#changeOf(incoming);
+    const removesVoter = change.kind === "remove" &&
+      votersOf(members).started.some(({ id }) => id === change.id);
+    return this.#checksQuorum(incoming) && removesVoter ? ETCD_ERRORS.unhealthy : null;
   }
 
-  /** The error when the member has not caught up in time. */
-  timeoutOf(asked: AskedChange): EtcdError {
-    return this.#callsUnhealthy(asked) ? ETCD_ERRORS.unhealthy : ETCD_ERRORS.timeout;
+  #refusalWith(incoming: IncomingRequest, peers: readonly MemberId[]): EtcdError | null {
+    if (!this.#checksQuorum(incoming)) return null;
+    const { id, release } = this.#options;
+    const { members } = this.#parts.consensus.machine;
+    return refusalByConnections(this.#changeOf(incoming), { members, connected: [id, ...peers], release });
+  }
+
+  /** Without reports of connections, any voter that has ever started may be connected. */
+  #connectedPeers({ connectedPeers }: IncomingRequest): readonly MemberId[] {
+    const { started } = votersOf(this.#parts.consensus.machine.members);
+    return connectedPeers ?? started.map(({ id }) => id).filter((id) => id !== this.#options.id);
+  }
+
+  #checksQuorum({ request }: IncomingRequest): boolean {
+    return this.#options.strictReconfigCheck && isQuorumQuery(request);
   }
 
   /** Without a quorum, etcd lets such a request time out. Clusters that name no release imitate that. */
-  #callsUnhealthy({ request, connectedPeers }: AskedChange): boolean {
-    const imitatesEtcd = connectedPeers !== undefined && this.#options.release === undefined;
-    return isQuorumQuery(request) && !imitatesEtcd;
+  #callsUnhealthy({ request }: IncomingRequest): boolean {
+    return isQuorumQuery(request) && this.#options.release !== undefined;
   }
 
-  #changeOf({ request }: AskedChange): MembershipChange {
-    return membershipChangeOf(request, this.#consensus.machine.members)!;
+  #changeOf({ request }: IncomingRequest): MembershipChange {
+    return membershipChangeOf(request, this.#parts.consensus.machine.members)!;
   }
 
-  #refusalByConnections(change: MembershipChange, connectedPeers: readonly MemberId[]): EtcdError | null {
-    const { id, release, strictReconfigCheck } = this.#options;
-    if (!strictReconfigCheck) return null;
-    return refusalByConnections(change, {
-      members: this.#consensus.machine.members,
-      connected: [id, ...connectedPeers],
-      addsWithQuorum: release !== "3.4",
-    });
+  #refuse({ requestId }: PendingRequest, refusal: EtcdError): void {
+    this.#parts.reads.remove(requestId);
+    this.#parts.responder.respond(requestId, refusal);
   }
 
-  /** Only a leader can tell, because followers send each other nothing. */
-  #isSilent(peer: MemberId): boolean {
-    const silentTicks = this.#consensus.receivedTicksAgo(peer) ?? Infinity;
-    return this.#consensus.leads && silentTicks > 2 * this.#options.timing.electionTicks;
+  #submit(incoming: IncomingRequest): void {
+    this.#hasProposed = true;
+    this.#parts.submit(incoming);
+  }
+
+  /** Only the leader knows how much of the log a learner has. */
+  #forward(promotion: IncomingRequest): void {
+    this.#parts.hold(promotion);
+    this.#parts.forward(promotion);
   }
 }

@@ -3,7 +3,7 @@
 // its entry, so that the response can be sent when that entry is applied.
 
 import type { Credentials } from "../auth/requests.ts";
-import type { MemberId, Revision } from "../../base/ids.ts";
+import type { MemberId, Revision, Term } from "../../base/ids.ts";
 import { InFlightMap } from "../../base/in_flight_map.ts";
 import type { ClientRequest } from "../io.ts";
 
@@ -27,7 +27,13 @@ export interface PendingRequest {
   readonly catchesUp?: true;
   /** For such a change: the peers that were connected when it arrived, if the network reports them. */
   readonly connectedPeers?: readonly MemberId[];
+  /** For such a change: this member's term and tick when it began to wait. */
+  readonly asked?: { readonly term: Term; readonly tick: number };
+  /** For such a change: the member has caught up, and waits to hear from more peers. */
+  readonly awaitsPeers?: true;
 }
+
+export type IncomingRequest = Omit<PendingRequest, "revision" | "deadlineTick" | "entryId">;
 
 const NONE: readonly PendingRequest[] = [];
 
@@ -50,6 +56,7 @@ export class PendingRequests {
     return this.#byEntryId.size;
   }
 
+  /** A request that is pending already keeps its place, so it must keep its deadline too. */
   add(pending: PendingRequest): void {
     this.#byRequestId.set(pending.requestId, pending);
     if (pending.entryId !== null) this.#byEntryId.set(pending.entryId, pending.requestId);

@@ -38,11 +38,7 @@ export function isLeaseQuery(request: ClientRequest): request is LeaseQuery {
   return request.kind === "leaseKeepAlive" || request.kind === "leaseTimeToLive";
 }
 
-/**
- * A quorum must survive these changes. Where the network reports no connections, only the leader can check that,
- * by its heartbeats. The member that received the request then proposes the change, and responds once it has
- * applied it.
- */
+/** A quorum must survive these changes. Only followers in stored runs forward them, for the leader's approval. */
 export type QuorumQuery = RequestOf<"memberAdd" | "memberRemove">;
 
 export function isQuorumQuery(request: ClientRequest): request is QuorumQuery {

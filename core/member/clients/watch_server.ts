@@ -53,6 +53,8 @@ export interface WatchServerOptions {
   readonly seeksWatchedKeys: boolean;
   readonly keepsWatchedHistory: boolean;
   readonly keepsChangesOnce: boolean;
+  /** See `WatchStep`. */
+  readonly hasWholeCompactRevision?: () => boolean;
 }
 
 const STREAM = describeState({
@@ -243,8 +245,9 @@ export class WatchServer {
 
   #sendPendingEvents(requestId: number, store: KvStore, pace: Pace): void {
     const stream = this.#state.streams.get(requestId);
-    const { seeksWatchedKeys, packsWatchResponses, keepsWatchedHistory } = this.#options;
-    const step = { pace, seeksWatchedKeys, packsWatchResponses };
+    const { seeksWatchedKeys, packsWatchResponses, keepsWatchedHistory, hasWholeCompactRevision } =
+      this.#options;
+    const step = { pace, seeksWatchedKeys, packsWatchResponses, hasWholeCompactRevision };
     while (stream && stream.unackedCount < UNACKED_EVENTS_MAX) {
       const response = this.#hub.take(store, requestId, step);
       if (response === null) return;

@@ -105,7 +105,7 @@ export interface CompactRequest {
   readonly physical: boolean;
   /**
    * Deletions at this revision itself stay, so that a watch which begins there gets them. (etcd since 3.5.16)
-   * Not sent: each member decides by the cluster's version.
+   * It is not sent: each member sets it when it applies the entry.
    */
   readonly keepsDeletions?: boolean;
 }

@@ -315,7 +315,7 @@ export class WatchHub {
 
   /**
    * Call this when history up to `revision` was compacted. A watcher that has not read it has lost events,
-   * unless it was kept. This includes a cursor at that very revision, since compaction removes deletions there.
+   * unless it was kept. This includes a cursor at that very revision, as in etcd, although the deletions there stay.
    */
   onCompacted(revision: Revision): void {
     for (const streamId of this.#behind) {
@@ -379,9 +379,14 @@ export class WatchHub {
     for (const watcher of behind) {
       const history = this.#readsKept(watcher) ? this.#kept.open(watcher.cursor, step.pace) : store;
       if (history === null) return null;
-      if (watcher.cursor < history.compactRevision) {
+      const beginsAtCompaction = history === store && watcher.cursor === store.compactRevision &&
+        watcher.reading === undefined;
+      const mayMissDeletions = beginsAtCompaction && step.hasWholeCompactRevision?.() === false;
+      if (watcher.cursor < history.compactRevision || mayMissDeletions) {
         this.#leave(watcher);
-        return responseTo(watcher, store, { compactRevision: store.compactRevision });
+        // A client may start again at the revision that it is told.
+        const compactRevision = store.compactRevision + (mayMissDeletions ? 1 : 0);
+        return responseTo(watcher, store, { compactRevision });
       }
       const { response, isOver } = readOn(watcher, history, step);
       if (!isOver) {

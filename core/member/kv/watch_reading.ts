@@ -59,6 +59,8 @@ export interface WatchStep {
   /** Both are false only in old runs; see behaviour.ts. */
   readonly seeksWatchedKeys: boolean;
   readonly packsWatchResponses: boolean;
+  /** Whether the store has every event of its compact revision. If left out, it has. */
+  readonly hasWholeCompactRevision?: () => boolean;
 }
 
 type Change = readonly [ChangeNumber, KvRecord];

@@ -37,6 +37,8 @@ export interface ApplyTarget {
   /** Counts the keys that the step has changed or read. */
   readonly pace: Pace;
   readonly learnerCountMax?: number;
+  /** False only in stored runs; see behaviour.ts. */
+  readonly keepsDeletions: boolean;
   /** Called for an entry that has no effect here, although it may have one on other members. */
   readonly onSkipped: (index: LogIndex, why: string) => void;
   /** Called after each conf change entry, before its client gets a response. */
@@ -73,7 +75,7 @@ export function applyEntry(
     if (id !== null) proposals.addSeen(id);
     return longEntry(entry, target);
   }
-  const command = decodeLogCommand(entry.data);
+  const command = commandOf(entry.data, target);
   if (command.kind === "malformed") {
     skip(index, command, target);
     return null;
@@ -94,9 +96,15 @@ export function applyEntry(
 
 /** The steps of an entry for which `applyEntry` has returned them before. */
 export function* longEntry({ index, data }: Entry, target: ApplyTarget): Steps<void> {
-  const command = isLongTxnEntry(data) ? yield* decodeInSteps(data) : decodeLogCommand(data);
+  const command = isLongTxnEntry(data) ? yield* decodeInSteps(data) : commandOf(data, target);
   if (command.kind === "malformed") skip(index, command, target);
   else yield* applyInSteps(index, command, target);
+}
+
+function commandOf(data: Uint8Array, { keepsDeletions }: ApplyTarget): LogCommand | Malformed {
+  const command = decodeLogCommand(data);
+  if (command.kind === "malformed" || command.request.kind !== "compact" || !keepsDeletions) return command;
+  return { ...command, request: { ...command.request, keepsDeletions } };
 }
 
 function skip(index: LogIndex, { why }: Malformed, { machine, onSkipped }: ApplyTarget): void {

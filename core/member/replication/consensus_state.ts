@@ -68,6 +68,8 @@ export interface ConsensusState extends SavedOf<typeof STATE>, DiskWritesState, 
   readonly incoming?: IncomingSnapshotState;
   /** Followers for which entries are kept. Left out while there is none. */
   readonly catchingUp?: readonly MemberId[];
+  /** The newest term in which each peer was heard. Left out while there is none. */
+  readonly heardInTerm?: readonly (readonly [MemberId, Term])[];
   /** Left out unless the host reports the time. */
   readonly elapsedTicks?: number;
   /** Left out while it is false. */

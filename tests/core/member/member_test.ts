@@ -10,7 +10,6 @@ import type { ClientRequest } from "#core/member/io.ts";
 import type { MemberOptions } from "#core/member/options.ts";
 import { EMPTY_CONFIG, type Message, message } from "#core/member/raft/mod.ts";
 import { SimDisk } from "#core/cluster/sim/sim_disk.ts";
-import type { ForwardedResponse } from "#core/member/wire/peer_request_codec.ts";
 import { encodeLogCommand } from "#core/member/wire/request_codec.ts";
 import { encodeWrite } from "#core/member/wal/record.ts";
 import { headRecord, segmentFile } from "#core/member/wal/segment.ts";
@@ -240,7 +239,7 @@ Deno.test("without a leader requests wait, and more than 5000 are refused", () =
   for (const id of waiting) {
     assert.deepEqual(member.responsesTo(id), [{ response: ETCD_ERRORS.neverProposed, last: true }]);
   }
-  assert.deepEqual(member.responsesTo(removal), [{ response: ETCD_ERRORS.unhealthy, last: true }]);
+  assert.deepEqual(member.responsesTo(removal), [{ response: ETCD_ERRORS.timeout, last: true }]);
 });
 
 Deno.test("a snapshot is on disk before the log behind it is removed, and a restart continues from it", () => {
@@ -301,7 +300,7 @@ Deno.test("strict reconfiguration prevents changes that would lose the quorum", 
   const lax = ManualMember.alone({ strictReconfigCheck: false });
   lax.ask(add(1));
   const second = lax.send(add(2));
-  assert.deepEqual(lax.responsesTo(second), [], "it is proposed, and waits for a quorum that does not run");
+  assert.deepEqual(lax.responsesTo(second), [], "it waits for a quorum that does not run");
 });
 
 Deno.test("a learner that gets new URLs stays a learner", () => {
@@ -420,7 +419,10 @@ Deno.test("no running member can be removed, and none added, while the quorum wo
   const removals = [A, B].map((member) => ({ kind: "memberRemove", member } as const));
   for (const request of [add(false), add(true), ...removals]) {
     const requestId = leader.send(request);
-    exchangeMessages(leader, { [B]: acknowledge });
+    for (let i = 0; i < 25; i++) {
+      leader.tick();
+      exchangeMessages(leader, { [B]: acknowledge });
+    }
     assert.equal(leader.responsesTo(requestId)[0]!.response, ETCD_ERRORS.unhealthy);
   }
   const removal = leader.send({ kind: "memberRemove", member: C });
@@ -429,34 +431,55 @@ Deno.test("no running member can be removed, and none added, while the quorum wo
   assert.equal(leader.responsesTo(removal)[0]!.response.kind, "ok");
 });
 
-Deno.test("without reports of connections, a follower catches up, asks its leader, and then proposes a removal itself", () => {
+Deno.test("a follower proposes a removal once the peers that must survive it have answered its probe, as etcd does", () => {
   const member = new ManualMember(memberOptions(3));
   member.receive(message({ kind: "heartbeat", from: B, to: A, term: 5, commit: 3 }));
-  const removal = () => {
-    member.outputs.length = 0;
-    const requestId = member.send({ kind: "memberRemove", member: C });
-    const [read] = member.sentTo(B).filter(({ kind }) => kind === "readIndex");
-    member.receive({ ...read!, kind: "readIndexReply", from: B, to: A, term: 5, index: 3 });
-    const forwarded = member.outputs.find((output) => output.kind === "peerRequest")!;
-    assert.equal(forwarded.to, B);
-    const answer = (response: ForwardedResponse) =>
-      member.handle({ ...forwarded, from: B, to: A, kind: "peerResponse", response });
-    return { requestId, answer };
+  member.send({ kind: "memberRemove", member: B });
+  const [read] = member.sentTo(B).filter(({ kind }) => kind === "readIndex");
+  member.receive({ ...read!, kind: "readIndexReply", from: B, to: A, term: 5, index: 3 });
+  assert.deepEqual(member.sentTo(C).map(({ kind, term }) => [kind, term]), [["preVote", 1]]);
+  const sentAfter = (fields: Partial<Message>) => {
+    member.receive(message({ kind: "preVoteReply", from: C, to: A, term: 5, reject: true, ...fields }));
+    return member.sentTo(B).map(({ kind }) => kind);
   };
 
-  const refused = removal();
-  refused.answer(ETCD_ERRORS.unhealthy);
-  assert.equal(member.responsesTo(refused.requestId)[0]!.response, ETCD_ERRORS.unhealthy);
-  assert(!member.sentTo(B).some(({ kind }) => kind === "propose"));
-  const allowed = removal();
-  allowed.answer({ kind: "done" });
+  assert.deepEqual(sentAfter({ term: 4 }), [], "C has not reached this term");
+  assert.deepEqual(sentAfter({ reject: false }), [], "C grants a pre-vote before that term begins");
+  assert.deepEqual(sentAfter({ kind: "preVote", reject: false }), [], "C may be unable to receive");
+  assert.deepEqual(sentAfter({}), ["propose"]);
+});
 
+Deno.test("a membership change keeps its first deadline after it has caught up", () => {
+  const member = new ManualMember(memberOptions(3));
+  const tick = (count: number) => {
+    for (let i = 0; i < count; i++) {
+      member.receive(message({ kind: "heartbeat", from: B, to: A, term: 5, commit: 3 }));
+      member.tick();
+    }
+  };
+  tick(1);
+  const removal = member.send({ kind: "memberRemove", member: C });
+  tick(65);
+  const read = member.sentTo(B).findLast(({ kind }) => kind === "readIndex");
+  member.receive({ ...read!, kind: "readIndexReply", from: B, to: A, term: 5, index: 3 });
   assert.deepEqual(member.sentTo(B).map(({ kind }) => kind), ["propose"]);
-  assert.deepEqual(
-    member.responsesTo(allowed.requestId),
-    [],
-    "it is answered when the change is applied here",
-  );
+
+  tick(5);
+
+  assert.deepEqual(member.responsesTo(removal), [{ response: ETCD_ERRORS.timeout, last: true }]);
+});
+
+Deno.test("a member that no longer leads does not pass on a membership change that was meant for it", () => {
+  const member = new ManualMember(memberOptions(3));
+  member.receive(message({ kind: "heartbeat", from: B, to: A, term: 5, commit: 3 }));
+  const passedOn = (kind: string) => {
+    member.outputs.length = 0;
+    const entries = [{ kind, index: 0, term: 0, data: utf8("x") }];
+    member.receive(message({ kind: "propose", from: C, to: A, term: 0, entries }));
+    return member.sentTo(B).length;
+  };
+
+  assert.deepEqual(["normal", "confChangeV1"].map(passedOn), [1, 0]);
 });
 
 // A snapshot of a large state takes longer to write than entries take to arrive, and each one stops the
@@ -566,19 +589,4 @@ function refusalOfAddition(member: ManualMember, connectedPeers: readonly string
 
 Deno.test("without the strict check, a closed connection prevents no addition", () => {
   assert.equal(refusalOfAddition(leaderOfThree({ strictReconfigCheck: false }), [B]), null);
-});
-
-Deno.test("a leader still answers a server of release 0.10.0 that asks for its approval", () => {
-  const answers = [[B, C], [B]].map((connectedPeers) => {
-    const route = { from: B, to: A, startId: 1, requestNumber: 1 };
-    const outputs = leaderOfThree().handle({
-      ...route,
-      kind: "peerRequest",
-      request: ADDITION,
-      connectedPeers,
-    });
-    return outputs.find(({ kind }) => kind === "peerResponse").response;
-  });
-
-  assert.deepEqual(answers, [{ kind: "done" }, ETCD_ERRORS.unhealthy]);
 });

@@ -4,76 +4,8 @@ import assert from "node:assert/strict";
 import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { Prng } from "#core/base/prng.ts";
-import { Experiment } from "#core/cluster/experiment.ts";
-import type { ClusterPlan } from "#core/cluster/plan.ts";
-import type { ClientRequest, MemberInfo } from "#core/member/io.ts";
-
-const UNHEALTHY = ETCD_ERRORS.unhealthy.message;
-/** Undefined stands for the clusters of the page, which name no release. */
-const RELEASE_MINORS = [undefined, 4] as const;
-
-class Cluster extends Experiment {
-  #seconds = 0;
-
-  constructor(size: number, releaseMinor?: number, plan: Partial<ClusterPlan> = {}) {
-    super({ size, limits: releaseMinor === undefined ? {} : { releaseMinor }, ...plan });
-    this.runFor(3_000);
-  }
-
-  /** An added member can be named before it starts. */
-  override idOf(member: unknown): MemberId {
-    return member as MemberId;
-  }
-
-  get listed(): readonly MemberInfo[] {
-    return this.member(this.leader()!).member!.machine.members.list();
-  }
-
-  /** The voters that run. */
-  get voters(): MemberId[] {
-    const running = this.ids.filter((id) => this.member(id).state === "running");
-    return running.filter((id) => this.listed.some((one) => one.id === id && !one.isLearner));
-  }
-
-  get followers(): MemberId[] {
-    return this.voters.filter((id) => id !== this.leader());
-  }
-
-  delay(follower: MemberId, delayMs: number): void {
-    const settings = { delayMsMin: delayMs, delayMsMax: delayMs };
-    this.act({ kind: "link", from: this.leader()!, to: follower, settings });
-  }
-
-  addition(host: string, isLearner: boolean): ClientRequest {
-    return { kind: "memberAdd", peerUrls: [`http://${host}:2380`], isLearner, unixSeconds: ++this.#seconds };
-  }
-
-  /** @returns "ok", or the error. */
-  outcomeAt(member: MemberId, request: ClientRequest): string {
-    const response = this.call(member, request)!;
-    return response.kind === "ok" ? "ok" : response.message;
-  }
-
-  /** @returns the member that it has added, updated or promoted. */
-  change(member: MemberId, request: ClientRequest): MemberInfo {
-    const response = this.call(member, request)!;
-    assert.equal(response.kind, "ok", `${request.kind} at ${this.nameOf(member)}: ${response.message}`);
-    return response.result.changed;
-  }
-
-  /** Starts an added member, and waits until the cluster has its name. */
-  start(info: MemberInfo): void {
-    const name = `infra${this.ids.length + 1}`;
-    // As in etcd, a new member exits if the peer that it asks has not heard of it.
-    this.runUntil(
-      () => this.voters.every((id) => this.member(id).member!.machine.members.get(info.id)),
-      10_000,
-    );
-    this.join({ ...info, name, clientUrls: [`http://${name}:2379`] }, this.listed);
-    const hasName = () => this.listed.some((one) => one.name === name);
-    assert(this.runUntil(hasName, 10_000));
-  }
-}
+import { BEHAVIOUR } from "#core/member/behaviour.ts";
+import { Cluster, RELEASE_MINORS, UNHEALTHY } from "./changing_cluster.ts";
 
 /** Each is a series of valid changes. `at` draws a member to ask, other than the one that is given. */
 const SERIES: readonly ((cluster: Cluster, at: (except?: MemberId) => MemberId, prng: Prng) => void)[] = [
@@ -148,7 +80,7 @@ Deno.test("a slow follower refuses what an acknowledged change has made unsafe",
 });
 
 Deno.test("a leader that has been replaced does not call a new member missing", () => {
-  const cluster = new Cluster(3, 4);
+  const cluster = new Cluster(5);
   const former = cluster.leader()!, [next] = cluster.followers;
   cluster.act({ kind: "pause", member: former });
   cluster.runFor(3_000);
@@ -186,6 +118,8 @@ Deno.test("just after one of three has crashed, be it the leader, an addition is
       cluster.act({ kind: "crash", member: dead });
 
       assert.equal(cluster.outcomeAt(asked, cluster.addition("new", true)), UNHEALTHY);
+      assert(cluster.runUntil(() => cluster.leader() !== null, 10_000));
+      cluster.runFor(100);
       assert.equal(cluster.outcomeAt(asked, { kind: "memberRemove", member: dead }), "ok");
     }
   }
@@ -224,4 +158,21 @@ Deno.test("behind a silent partition, a change times out as in etcd, and is unhe
   });
 
   assert.deepEqual(outcomes, [ETCD_ERRORS.timeout.message, UNHEALTHY]);
+});
+
+// The new leader's log has the first removal, which it has not applied. Raft would drop a second one until then.
+Deno.test("a new leader that is asked at once applies its predecessor's change before it judges another", () => {
+  for (const behaviour of [5, BEHAVIOUR]) {
+    for (let seed = 0; seed < 4; seed++) {
+      const cluster = new Cluster(5, undefined, { seed, behaviour });
+      const former = cluster.leader()!, [first] = cluster.followers;
+      cluster.change(former, { kind: "memberRemove", member: first });
+      cluster.act({ kind: "crash", member: former });
+      assert(cluster.runUntil(() => cluster.leader() !== null, 10_000));
+
+      const outcome = cluster.outcomeAt(cluster.leader()!, { kind: "memberRemove", member: former });
+
+      assert.equal(outcome, "ok", `behaviour ${behaviour}, seed ${seed}`);
+    }
+  }
 });

@@ -5,7 +5,7 @@ import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { initialMembers } from "#core/cluster/identity.ts";
 import { ClusterMembers } from "#core/member/membership/cluster_members.ts";
-import { refusalOfMembershipChange } from "#core/member/membership/membership_rules.ts";
+import { refusalByConnections } from "#core/member/membership/membership_rules.ts";
 
 function refusalWith(size: number, downCount: number, addsWithQuorum: boolean) {
   const members = initialMembers(size);
@@ -17,15 +17,10 @@ function refusalWith(size: number, downCount: number, addsWithQuorum: boolean) {
     clientUrls: [],
     isLearner: true,
   };
-  return refusalOfMembershipChange({ kind: "add", member: learner }, {
-    self: members[0]!.id,
+  return refusalByConnections({ kind: "add", member: learner }, {
     members: new ClusterMembers({ members, removed: [] }),
-    strict: true,
-    leads: true,
-    lastIndex: 9,
-    matchOf: () => 9,
-    addsWithQuorum,
-    isConnected: (id) => !down.includes(id),
+    connected: members.map(({ id }) => id).filter((id) => !down.includes(id)),
+    release: addsWithQuorum ? "3.5" : "3.4",
   });
 }
 

@@ -78,7 +78,8 @@ Deno.test("a member applies a long log as it reads it, and keeps only the newest
     applied,
     lastIndex,
     config,
-    bytes: machine.encode(),
+    bytes: machine.kv.encode(),
+    members: machine.members.capture(),
   });
   assert.deepEqual(stateOf(streamed.member), stateOf(whole.member));
   assert.equal(streamed.member.config.learners.length, 1);

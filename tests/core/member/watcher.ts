@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
+import type { SimDisk } from "#core/cluster/sim/sim_disk.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import type { WatchCreate, WatchResult } from "#core/member/io.ts";
 import type { MemberOptions } from "#core/member/options.ts";
@@ -15,8 +16,8 @@ export class Watcher {
   /** Reads every response at once, as a fast client does. */
   reads = true;
 
-  constructor(fields: Partial<MemberOptions> = {}, requireLeader = false) {
-    this.member = ManualMember.alone(fields);
+  constructor(fields: Partial<MemberOptions> = {}, requireLeader = false, disk?: SimDisk) {
+    this.member = ManualMember.alone(fields, disk);
     this.stream = this.member.send({ kind: "watch", requireLeader });
   }
 

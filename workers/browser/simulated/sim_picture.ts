@@ -8,6 +8,7 @@ import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame, Flight, HostedMember } from "#core/cluster/frame/frame.ts";
 import type { LinkCut, LinkFault } from "#core/cluster/network/links.ts";
+import { shownAs } from "#core/member/membership/peer_probe.ts";
 import { decodeMessage } from "#core/member/wire/peer_codec.ts";
 import { summarize } from "#core/cluster/frame/message_summary.ts";
 import { placeOfName } from "#core/cluster/identity.ts";
@@ -230,7 +231,7 @@ function flightOf(
 ): Omit<Flight, "messageId" | "deliverAtMs" | "dropped"> | null {
   const message = decodeMessage(frame);
   if (message.kind === "malformed") return null;
-  const { kind, reject } = message;
+  const { kind, reject } = shownAs(message);
   return { kind, from, to, sentAtMs, reject, summary: summarize(message), sizeBytes: frame.length };
 }
 

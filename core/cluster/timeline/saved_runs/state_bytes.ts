@@ -280,6 +280,8 @@ function replayed(
       proposals,
       listener: SILENT_LISTENER,
       pace,
+      // This is part of the format. A state that differs from the result is stored in full.
+      keepsDeletions: false,
       onMembersChanged() {},
       onSkipped() {},
     };

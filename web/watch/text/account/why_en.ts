@@ -32,7 +32,8 @@ const OBSTACLES: Readonly<Record<Obstacle, string>> = {
 };
 const REFUSALS: Readonly<Record<ReturnType<typeof refusalOf>, string>> = {
   noSpace: "The database had reached its quota. To write again, compact, defragment and disarm the alarm.",
-  unhealthy: "Too few voters were connected to be sure of a quorum after this change.",
+  unhealthy:
+    "The member could not be sure of a quorum after this change: too few voters were connected, or an election came in between.",
   noLeader: "The request has to go through a leader, and this member knew none.",
   notLeader: "Only the leader accepts this request.",
   memberNotEnoughStarted: "After this change, too few voters would have started to form a quorum.",

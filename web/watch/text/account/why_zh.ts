@@ -32,7 +32,7 @@ const OBSTACLES: Readonly<Record<Obstacle, string>> = {
 };
 const REFUSALS: Readonly<Record<ReturnType<typeof refusalOf>, string>> = {
   noSpace: "数据库达到了配额。完成压缩和碎片整理，再解除告警，才能继续写入。",
-  unhealthy: "保持连接的成员太少，无法保证变更后仍能达到法定人数。",
+  unhealthy: "这个成员无法保证变更后仍能达到法定人数：保持连接的成员太少，或者其间发生了选举。",
   noLeader: "这个请求必须经过领导者，而该成员不知道谁是领导者。",
   notLeader: "只有领导者接受这个请求。",
   memberNotEnoughStarted: "变更之后，已启动的投票成员不足以构成多数派。",

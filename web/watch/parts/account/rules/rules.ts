@@ -67,7 +67,7 @@ export const RULES = {
     code: ["raft/rules.ts canChangeMembership"],
     without: "oneChangeAtATime",
   },
-  safeChange: { source: null, code: ["membership/membership_rules.ts refusalOfMembershipChange"] },
+  safeChange: { source: null, code: ["membership/membership_rules.ts refusalByConnections"] },
   transfer: { source: ["thesis", "3.10"], code: ["raft/leader.ts transferLeadership"] },
   quota: { source: null, code: ["replication/backend_quota.ts hasRoomFor"] },
 } as const satisfies Record<string, Rule>;
