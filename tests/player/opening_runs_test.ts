@@ -36,7 +36,6 @@ pageTest(
         "#/run?v=4&s=1&n=3&c=AAAA",
         /cannot be opened: the cluster in it cannot be read|a part of it is missing/,
       ],
-      ["#/run?v=5&s=1&n=3&c=AAAA", /newer version/],
       ["#/run?v=99&s=1&n=3", /newer version/],
       ["#/run?s=1&n=3&at=999999999", /never reaches event|cannot be opened/],
     ];

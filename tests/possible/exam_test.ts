@@ -73,7 +73,7 @@ Deno.test("--save writes a run in format 5", () => {
   try {
     assert.equal(possible(["1 1 2 / 1 3 / -", "--save", file]).code, 0);
     const text = Deno.readTextFileSync(file);
-    assert.equal(JSON.parse(text).flotillaRun, 5);
+    assert.equal(JSON.parse(text).plan.rules, "paper");
   } finally {
     Deno.removeSync(file);
   }

@@ -52,7 +52,7 @@ const CASES: Readonly<Record<string, readonly [string, RegExp]>> = {
     UNHEALTHY,
   ],
   "five members grow with one of them down": [
-    "cluster members=5 behaviour=3; run for=1s; crash follower; run for=1s; member add n6",
+    "cluster members=5; run for=1s; crash follower; run for=1s; member add n6",
     ADDED,
   ],
   "a healthy member cannot be removed while another is dead": ["crash n3; member remove n2", UNHEALTHY],
@@ -106,19 +106,15 @@ Deno.test("files, links and shared moments keep the behaviour and its state", as
     ) => [silentPeers, restartedEmpty, member!.consensus.isBlocked, member!.service.beforeFirstLeader]),
   ];
 
-  assert.deepEqual([JSON.parse(text).flotillaRun, ...queries.map((query) => query.get("v"))], [
-    18,
-    "18",
-    "18",
-  ]);
   for (const reading of [readRunText(text), ...await Promise.all(queries.map(readRunQuery))]) {
     assert.deepEqual(stateOf(opened(reading)), stateOf(run));
   }
 });
 
-Deno.test("a scenario that names no behaviour plays as in release 0.6.0", () => {
+Deno.test("a scenario that names behaviour 2 plays as in release 0.6.0", () => {
   const runner = new ScenarioRunner();
-  const commands = "cluster seed=3 snapshot-count=5 catch-up=1; run until=converged; crash follower; " +
+  const commands =
+    "cluster behaviour=2 seed=3 snapshot-count=5 catch-up=1; run until=converged; crash follower; " +
     "put a 1; put b 2; put c 3; put d 4; put e 5; put f 6; restart n2; restart n3; run for=1s";
 
   for (const line of commands.split("; ")) runner.run(parseCommand(line));
@@ -126,14 +122,17 @@ Deno.test("a scenario that names no behaviour plays as in release 0.6.0", () => 
   assert.equal(runner.cluster!.sim.traceHash, "bcb5ed6f9c1ea3b0");
 });
 
+Deno.test("a scenario that names no behaviour gets the newest", () => {
+  assert.equal(play("heal").run.plan.behaviour, BEHAVIOUR);
+});
+
 function play(commands: string) {
   const runner = new ScenarioRunner({ carry: RecordedRun.carry });
-  const outputs =
-    `cluster seed=3 behaviour=${BEHAVIOUR}; run until=converged; put x 1; run for=210ms; ${commands}`.split(
-      "; ",
-    ).map((
-      line,
-    ) => runner.run(parseCommand(line)));
+  const outputs = `cluster seed=3; run until=converged; put x 1; run for=210ms; ${commands}`.split(
+    "; ",
+  ).map((
+    line,
+  ) => runner.run(parseCommand(line)));
   const run = runner.cluster!.run.moment!();
   assert.equal(run.violation, null);
   return { output: outputs.at(-1)!, run };

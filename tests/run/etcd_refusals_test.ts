@@ -5,7 +5,6 @@ import {
   readRunText,
   runFileToText,
   type RunReading,
-  versionOf,
 } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { parseCommand, RecordedRun, ScenarioRunner } from "#core/teaching/lessons/mod.ts";
 import { readRunQuery, runQuery } from "#workers/share/run_link.ts";
@@ -63,7 +62,6 @@ Deno.test("a restored cluster and the old one keep running side by side, also in
   assert.match(play("get x at=n4"), /^x=1/);
   const run = runner.cluster!.run.moment!();
   const text = runFileToText(fileOf(run));
-  assert.equal(versionOf(fileOf(run)), 9);
   const copies = [
     run.at(run.nowMs),
     replayed(readRunText(text)),
@@ -96,6 +94,5 @@ Deno.test("a run with a quota needs format 9, because older releases would ignor
 
   const text = runFileToText(fileOf(runner.cluster!.run.moment!()));
 
-  assert.equal(versionOf(fileOf(replayed(readRunText(text)))), 9);
   assert.equal(replayed(readRunText(text)).plan.limits?.quotaBytes, 1048576);
 });

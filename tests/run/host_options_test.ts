@@ -17,6 +17,10 @@ import { readIncident } from "#extras/incidents/core/incident.ts";
 import { defaultPlan } from "#workers/browser/cluster_host.ts";
 import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 import { readRunQuery } from "#workers/share/run_link.ts";
+import { LINK_PLANS } from "#core/teaching/sizing/links.ts";
+import { backlogUnderLoad } from "#core/teaching/sizing/measured/heavy_load.ts";
+import { stableCluster } from "#core/teaching/sizing/measured/stable_cluster.ts";
+import { tryWrites } from "#core/teaching/sizing/measured/writes.ts";
 import { SimulatedTab } from "../support/simulated_tab/tab.ts";
 
 /** What a host can or cannot do. core/member/options.ts gives the reason for each. */
@@ -67,6 +71,9 @@ const HOSTS: Readonly<Record<string, (seen: MemberOptions[]) => unknown>> = {
       for (const line of clusters) new ScenarioRunner().run(parseCommand(line));
     }
   },
+  "Sizing's failures and cuts": () => stableCluster(3, 1),
+  "Sizing's writes": () => [...tryWrites({ size: 1, seed: 1, links: LINK_PLANS.lan, from: 0, to: 1 })],
+  "Sizing's heavy load": () => backlogUnderLoad({ size: 1, writesPerSecond: 1, seed: 1 }),
   "an exported scenario": () => new ScenarioDraft({ ...defaultPlan(), behaviour: 2 }, undefined),
   "an incident": () => new Drill(readIncident("machines infra1\nwait 1 s"), "2026-01-31"),
 };

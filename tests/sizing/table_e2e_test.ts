@@ -102,10 +102,7 @@ browserTest(
     );
     const column = (name: string) => lines.slice(1).map((fields) => fields[lines[0]!.indexOf(name)]);
     assert.equal(column("toleratedFailures measured").join(""), "001122334");
-    assert.deepEqual([column("commitNewsPerWrite"), column("commitNewsPerWrite")[2]], [
-      column("commitUpdatesPerWrite"),
-      "4",
-    ]);
+    assert.equal(column("commitUpdatesPerWrite")[2], "4");
     assert.equal(
       (await download(page, "All failure combinations (CSV)")).trim().split("\r\n").length,
       1 + 1022,

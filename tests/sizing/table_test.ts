@@ -66,7 +66,6 @@ Deno.test("the CSV has the table's downtime, and simulated failures add up to th
       "members cutCount commitUpdatesPerWrite".split(" "),
       "quorum toleratedFailures availability downMinutesPerYear cleanCuts messagesPerWrite p50Ms p99Ms"
         .split(" ").map((name) => [name, `${name} measured`, `${name} agrees`]),
-      "commitNewsPerWrite",
     ].flat(2),
   );
 });

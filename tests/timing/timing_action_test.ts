@@ -15,7 +15,6 @@ import { frameOf, newRun } from "../web/stage/staged_runs.ts";
 const set = (run: SimRun, settings: Partial<ClusterTiming>) => run.act({ kind: "timing", settings });
 const pass = (run: SimRun, ms: number) => run.advanceTo(run.nowMs + ms);
 const followersOf = (run: SimRun) => run.sim.ids.filter((id) => id !== run.sim.leader());
-const versionOf = (run: SimRun) => JSON.parse(runFileToText(fileOf(run))).flotillaRun;
 
 /** What the links do to the messages of the next seconds, on a copy of the run. */
 function traffic(run: SimRun, isCounted: (from: string) => boolean = () => true) {
@@ -148,7 +147,7 @@ Deno.test("each setting is taken up to its limit, and refused beyond it without 
     [{ lossPerMille: 901 }, "badLoss"],
   ];
   for (const [settings, kind] of refused) assert.equal(set(run, settings)?.kind, kind);
-  assert.deepEqual([run.actions, versionOf(run)], [[], 15]);
+  assert.deepEqual(run.actions, []);
 
   const highest = { roundTripMs: 4_000, heartbeatTicks: 200, electionTicks: [200, 200], lossPerMille: 900 };
   assert.equal(set(run, highest), null);
@@ -178,7 +177,7 @@ Deno.test("a cluster that is set back has no changed timing", () => {
   assert.deepEqual(traffic(run), { delays: [9, 15], lostPercent: 10 });
 });
 
-Deno.test("a run with a change has at least format 17, and its file, its link and its keyframes replay alike", async () => {
+Deno.test("a changed timing replays alike from a file, a link and a keyframe", async () => {
   const run = newRun([3], { behaviour: 4 });
   set(run, { roundTripMs: 300, electionTicks: [9, 9], heartbeatTicks: 3, lossPerMille: 50 });
   pass(run, 500);
@@ -186,7 +185,7 @@ Deno.test("a run with a change has at least format 17, and its file, its link an
   pass(run, 5_000);
   pass(resumed, 5_000);
 
-  assert.deepEqual([versionOf(run), versionOf(resumed), resumed.hash], [17, 17, run.hash]);
+  assert.equal(resumed.hash, run.hash);
   for (const one of [run, resumed]) {
     assert.equal(openRun(readRunText(runFileToText(fileOf(one))).file).agrees, true);
     assert.equal(openRun((await readRunQuery(await runQuery(fileOf(one)))).file).agrees, true);

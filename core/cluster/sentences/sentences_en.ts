@@ -145,21 +145,21 @@ const REFUSED: Readonly<Record<string, string>> = {
   forgetLeader: "a request to forget its leader",
 };
 
-export function campaign(member: string, cause: CampaignCause, timer = "election timeout fired"): string {
+function campaign(member: string, cause: CampaignCause): string {
   return {
-    timer: `${member}'s ${timer}.`,
+    timer: `${member}'s election timeout fired.`,
     operator: `We let ${member} campaign.`,
     transfer: `The leader hands over to ${member}.`,
   }[cause];
 }
 
-export function describeVoteReason(reason: VoteReason): string {
+function describeVoteReason(reason: VoteReason): string {
   if (reason.kind !== "newerLog") return `${reason.kind === "other" ? "" : "it "}${reasonText(reason)}`;
   const { own, candidate } = reason;
   return `its log ends at ${own.term}/${own.index}, the candidate's at ${candidate.term}/${candidate.index}`;
 }
 
-export function tally(have: number, needed: number, pre: boolean): string {
+function tally(have: number, needed: number, pre: boolean): string {
   return `${have} of the ${count(needed, pre ? "yes answer" : "vote")} it needs`;
 }
 

@@ -190,6 +190,6 @@ function entries(first: number, last: number): string {
   return first === last ? `第 ${first} 条` : `第 ${first} 至 ${last} 条`;
 }
 
-export function list(names: readonly string[]): string {
+function list(names: readonly string[]): string {
   return names.join("、");
 }

@@ -37,15 +37,12 @@ export function sizeTableFields(rows: readonly SizeRow[]): PlainTable {
       "cutCount",
       "commitUpdatesPerWrite",
       ...cells.flatMap((name) => [name, `${name} measured`, `${name} agrees`]),
-      // The earlier name of commitUpdatesPerWrite. It comes last, so that no other column moves.
-      "commitNewsPerWrite",
     ],
     rows: rows.map((row) => [
       row.size,
       row.cutCount,
       row.commitUpdatesPerWrite,
       ...cells.flatMap((name) => fieldsOf(row[name])),
-      row.commitUpdatesPerWrite,
     ]),
   };
 }

@@ -7,7 +7,7 @@ import type { Ballot, Because, Election, Question, Step, WhatIfAnswer } from "./
 export type NameOf = (member: MemberId) => string;
 
 /** The phrases of one language. */
-export interface AnswerPhrases {
+interface AnswerPhrases {
   readonly questions: ByKind<Question, [NameOf], string>;
   /** "Yes." or "No.", as one answers such a question. */
   word(answer: WhatIfAnswer, question: Question): string;

@@ -3,10 +3,10 @@
 import { listed } from "../../base/language.ts";
 import type { MemberId } from "../../base/ids.ts";
 import type { Ballot, Election, Missing } from "./question.ts";
-import { type AnswerPhrases, answerSentences, type NameOf, tally } from "./sentences.ts";
+import { answerSentences, type NameOf, tally } from "./sentences.ts";
 import { count } from "../../cluster/sentences/sentences_en.ts";
 
-export const PHRASES_EN: AnswerPhrases = {
+export const ANSWERS_EN = answerSentences({
   questions: {
     lost: ({ index, term, hasRival }) =>
       `Can entry ${index}${hasRival ? ` of term ${term}` : ""} still be lost?`,
@@ -160,9 +160,7 @@ export const PHRASES_EN: AnswerPhrases = {
     waits: () => "A client writes, and gets no response.",
     readsOld: ({ member }, nameOf) => `${nameOf(member)} still returns the stale value.`,
   },
-};
-
-export const ANSWERS_EN = answerSentences(PHRASES_EN);
+});
 
 function logEnd({ lastIndex, lastTerm }: Ballot): string {
   return lastIndex === 0 ? "Its log is empty." : `Its last entry is ${lastIndex}, from term ${lastTerm}.`;
@@ -193,10 +191,10 @@ function sentences(...parts: readonly (string | false)[]): string {
   return parts.filter((part) => part !== false && part !== "").join(" ");
 }
 
-export function verb({ length }: readonly unknown[], one: string, several: string): string {
+function verb({ length }: readonly unknown[], one: string, several: string): string {
   return length === 1 ? one : several;
 }
 
-export function list(members: readonly MemberId[], nameOf: NameOf, last: "and" | "or" = "and"): string {
+function list(members: readonly MemberId[], nameOf: NameOf, last: "and" | "or" = "and"): string {
   return listed(members.map(nameOf).sort(), last);
 }

@@ -71,7 +71,7 @@ Deno.test("reports a wrong return type with its line and arguments", () => {
   assert.deepEqual(verdict.call?.arguments[0], { name: "votedFor", value: null });
 });
 
-Deno.test("a run with code has a format of its own, and a link carries its code", async () => {
+Deno.test("a file and a link carry a run's code", async () => {
   const code = {
     kind: "rule",
     decision: "vote",
@@ -93,8 +93,6 @@ Deno.test("a run with code has a format of its own, and a link carries its code"
   const written = readRunText(runFileToText({ ...file, plan: { ...plan, learner: whole } }));
 
   assert.deepEqual(written.kind === "run" && codeIn(written.file), whole);
-  assert.match(runFileToText(file), /^\{"flotillaRun":4,/);
-  assert.match(runFileToText({ ...file, plan }), /^\{"flotillaRun":2,/);
   assert(linked.kind === "run");
   assert.deepEqual(codeIn(linked.file), code);
   assert.equal(readRunText(spoilt).kind, "broken");

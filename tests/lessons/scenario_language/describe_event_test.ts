@@ -2,10 +2,8 @@
 
 import assert from "node:assert/strict";
 import { memberIdOf } from "#core/base/ids.ts";
-import {
-  SCENARIO_CHINESE as CHINESE,
-  SCENARIO_ENGLISH as ENGLISH,
-} from "#core/cluster/sentences/scenario_sentences.ts";
+import { ENGLISH } from "#core/cluster/sentences/sentences_en.ts";
+import { CHINESE } from "#core/cluster/sentences/sentences_zh.ts";
 import {
   describeEvent,
   type EventContext,

@@ -6,7 +6,6 @@ import { Prng } from "#core/base/prng.ts";
 import { MOMENTS, scriptedRun } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { literalPlan } from "#core/cluster/timeline/classic_scenarios/paper.ts";
 import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
-import { fileOf, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { caseRun } from "#core/teaching/lessons/exam/case_runs.ts";
 import { drawCases, isScripted, isYes } from "#core/teaching/lessons/exam/cases.ts";
 
@@ -47,7 +46,6 @@ Deno.test("joint consensus waits for both majorities, and its leader steps down 
   joint.until("it steps down", () => !joint.leads(1));
 
   assert.equal(joint.view(1).commit, 3);
-  assert.match(runFileToText(fileOf(joint.run)), /^\{"flotillaRun":7,/);
 });
 
 Deno.test("a new leader changes no voter before it has committed an entry of its term", () => {

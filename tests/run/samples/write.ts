@@ -1,7 +1,7 @@
 // Writes the samples of the newest format, unless a release has done so. `flotilla release` runs this.
 
 import { existsSync } from "node:fs";
-import { fileOf, NEWEST_RUN_VERSION, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
+import { fileOf, RUN_VERSION, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { runQuery, stateQuery } from "#workers/share/run_link.ts";
 import { recordedFaults, recordedRequests } from "./recorded.ts";
 import { hashesOf, RELEASED } from "./sample.ts";
@@ -31,7 +31,7 @@ async function newSamples(): Promise<ReadonlyMap<string, string>> {
 }
 
 export async function writeSamples(folder: URL): Promise<void> {
-  const file = new URL(`format_${NEWEST_RUN_VERSION}.txt`, folder);
+  const file = new URL(`format_${RUN_VERSION}.txt`, folder);
   if (existsSync(file)) return;
   let text = "";
   for (const [name, saved] of await newSamples()) {

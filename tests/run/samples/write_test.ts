@@ -2,10 +2,11 @@
 
 import assert from "node:assert/strict";
 import { pathToFileURL } from "node:url";
-import { NEWEST_RUN_VERSION } from "#core/cluster/timeline/saved_runs/run_file.ts";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
+import { RUN_VERSION } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { SAVED_ACTIONS } from "#core/cluster/timeline/saved_runs/saved_actions.ts";
 import { SAVED_REQUESTS } from "#core/cluster/timeline/saved_runs/saved_requests.ts";
-import { readSample, RELEASED, releasedSamples, type Sample } from "./sample.ts";
+import { readSample, releasedSamples, type Sample } from "./sample.ts";
 import { writeSamples } from "./write.ts";
 
 async function kindsIn(samples: readonly Sample[]) {
@@ -13,6 +14,7 @@ async function kindsIn(samples: readonly Sample[]) {
   const actions = files.flatMap((file) => file.actions.map(({ action }) => action));
   const requests = actions.flatMap((action) => action.kind === "request" ? [action.request] : []);
   return {
+    behaviours: new Set(files.map(({ plan }) => plan.behaviour)),
     actions: new Set<string>(actions.map(({ kind }) => kind)),
     requests: new Set<string>(requests.map(({ kind }) => kind)),
   };
@@ -20,7 +22,7 @@ async function kindsIn(samples: readonly Sample[]) {
 
 Deno.test("a release writes samples of every kind of action and request, and never replaces them", async () => {
   const folder = pathToFileURL(`${Deno.makeTempDirSync()}/`);
-  const file = new URL(`format_${NEWEST_RUN_VERSION}.txt`, folder);
+  const file = new URL(`format_${RUN_VERSION}.txt`, folder);
   try {
     await writeSamples(folder);
     const { actions, requests } = await kindsIn(releasedSamples(folder));
@@ -35,11 +37,13 @@ Deno.test("a release writes samples of every kind of action and request, and nev
   }
 });
 
-Deno.test("an action that no release has written needs a new format", async () => {
-  const formats = Array.from(Deno.readDirSync(RELEASED), ({ name }) => Number(/\d+/.exec(name)));
-  const { actions } = await kindsIn(releasedSamples());
+Deno.test("a released format has no new action or behaviour, which its release would misread", async () => {
+  const samples = releasedSamples().filter(({ name }) => name.startsWith(`format_${RUN_VERSION}.txt`));
+  const isReleased = samples.length > 0;
+  const { actions, behaviours } = await kindsIn(samples);
 
-  for (const [kind, { since }] of Object.entries(SAVED_ACTIONS)) {
-    assert.equal(since <= Math.max(...formats), actions.has(kind), `${kind} has since: ${since}`);
-  }
+  const added = Object.keys(SAVED_ACTIONS).filter((kind) => !actions.has(kind));
+  if (!behaviours.has(BEHAVIOUR)) added.push(`behaviour ${BEHAVIOUR}`);
+
+  assert(!isReleased || added.length === 0, `raise RUN_VERSION for ${added.join(", ")}`);
 });

@@ -35,16 +35,13 @@ for (const [profile, rules] of [["etcd", "textbook"], ["teaching", "etcd"]]) {
   });
 }
 
-Deno.test("in behaviour 4, only a run that aligns ticks has format 16, and it replays to its hash", () => {
-  const run = newRun([3], { behaviour: 4 });
-  const versionOf = () => JSON.parse(runFileToText(fileOf(run))).flotillaRun;
+Deno.test("a run that aligns ticks replays to its hash", () => {
+  const run = newRun([3]);
   run.act({ kind: "pin", member: run.sim.ids[0]!, deadlineTicks: 9, gesture: "align" });
-  assert.equal(versionOf(), 15);
 
   for (const action of alignedTimers(frameOf(run))) run.act(action as ClusterAction);
   run.act({ kind: "crash", member: run.sim.leader()! });
   run.advanceTo(2_000);
 
-  assert.equal(versionOf(), 16);
   assert.equal(openRun(readRunText(runFileToText(fileOf(run))).file).agrees, true);
 });

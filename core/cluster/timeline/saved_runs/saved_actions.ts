@@ -1,5 +1,5 @@
-// Each kind of action in a saved run: its fields with their limits, and the first format that holds it. A limit
-// admits all that any release could write, so it may be widened, but never narrowed.
+// Each kind of action in a saved run, and its fields with their limits. A limit admits all that any release could
+// write, so it may be widened, but never narrowed.
 
 import * as v from "valibot";
 import {
@@ -80,79 +80,55 @@ export const TIMING_SETTINGS = v.strictObject(
   } satisfies FieldsOf<TimingChange>,
 );
 
-type SavedActions = {
-  readonly [Kind in ClusterAction["kind"]]: {
-    /** A run with this action gets at least this format, so that older releases refuse it as newer. */
-    readonly since: number;
-    readonly fields: FieldsByKind<ClusterAction>[Kind];
-  };
-};
-
 const member = MEMBER_ID;
 const DIRECTION = { from: member, to: member };
 
-export const SAVED_ACTIONS: SavedActions = {
-  crash: { since: 1, fields: { member, gesture: v.optional(v.literal("startOver")) } },
-  restart: { since: 1, fields: { member, gesture: v.optional(v.literal("takeBack")) } },
-  pause: { since: 1, fields: { member } },
-  resume: { since: 1, fields: { member } },
-  join: { since: 1, fields: { info: MEMBER_INFO, members: v.array(MEMBER_INFO) } },
-  force: { since: 8, fields: { member } },
-  restoreSnapshot: { since: 9, fields: { member } },
+export const SAVED_ACTIONS: FieldsByKind<ClusterAction> = {
+  crash: { member, gesture: v.optional(v.literal("startOver")) },
+  restart: { member, gesture: v.optional(v.literal("takeBack")) },
+  pause: { member },
+  resume: { member },
+  join: { info: MEMBER_INFO, members: v.array(MEMBER_INFO) },
+  force: { member },
+  restoreSnapshot: { member },
 
-  wipe: { since: 1, fields: { member, keep: v.optional(v.literal(true)) } },
-  restoreDisk: { since: 1, fields: { member } },
-  slowDisk: { since: 1, fields: { member, delayMs: DELAY_MS } },
-  fillDisk: { since: 1, fields: { member } },
-  tightenDisk: { since: 14, fields: { member } },
-  freeDisk: { since: 1, fields: { member } },
-  corruptDisk: { since: 1, fields: { member, how: v.picklist(["rot", "misdirect"]), draw: COUNT } },
+  wipe: { member, keep: v.optional(v.literal(true)) },
+  restoreDisk: { member },
+  slowDisk: { member, delayMs: DELAY_MS },
+  fillDisk: { member },
+  tightenDisk: { member },
+  freeDisk: { member },
+  corruptDisk: { member, how: v.picklist(["rot", "misdirect"]), draw: COUNT },
 
-  clock: { since: 1, fields: { member, tickEveryMs: TICK_EVERY_MS } },
-  leap: { since: 1, fields: { member, ticks: integerIn(0, LEAP_TICKS_MAX) } },
-  timing: { since: 17, fields: { settings: TIMING_SETTINGS } },
-  elect: { since: 1, fields: { member } },
-  transfer: { since: 1, fields: { to: member } },
+  clock: { member, tickEveryMs: TICK_EVERY_MS },
+  leap: { member, ticks: integerIn(0, LEAP_TICKS_MAX) },
+  timing: { settings: TIMING_SETTINGS },
+  elect: { member },
+  transfer: { to: member },
   pin: {
-    since: 1,
-    fields: {
-      member,
-      deadlineTicks: DEADLINE_TICKS,
-      gesture: v.optional(v.picklist(["align", "spread"])),
-      alignsTicks: v.optional(v.literal(true)),
-    },
+    member,
+    deadlineTicks: DEADLINE_TICKS,
+    gesture: v.optional(v.picklist(["align", "spread"])),
+    alignsTicks: v.optional(v.literal(true)),
   },
 
-  cut: { since: 1, fields: DIRECTION },
-  mend: { since: 1, fields: DIRECTION },
-  cutBoth: { since: 1, fields: { a: member, b: member } },
-  mendBoth: { since: 1, fields: { a: member, b: member } },
-  partition: { since: 1, fields: { groups: v.array(v.array(member)) } },
-  heal: { since: 1, fields: {} },
-  link: { since: 1, fields: { ...DIRECTION, settings: LINK_SETTINGS } },
-  slowNetwork: { since: 2, fields: { member, delayMs: DELAY_MS } },
-  frame: {
-    since: 1,
-    fields: { ...DIRECTION, order: COUNT, fate: v.picklist(["hold", "drop", "duplicate", "deliver"]) },
-  },
-  move: { since: 8, fields: { name: MEMBER_NAME, site: SITE_NAME } },
-  roundTrip: { since: 8, fields: { a: SITE_NAME, b: SITE_NAME, ms: numberIn(0, ROUND_TRIP_MS_MAX) } },
+  cut: DIRECTION,
+  mend: DIRECTION,
+  cutBoth: { a: member, b: member },
+  mendBoth: { a: member, b: member },
+  partition: { groups: v.array(v.array(member)) },
+  heal: {},
+  link: { ...DIRECTION, settings: LINK_SETTINGS },
+  slowNetwork: { member, delayMs: DELAY_MS },
+  frame: { ...DIRECTION, order: COUNT, fate: v.picklist(["hold", "drop", "duplicate", "deliver"]) },
+  move: { name: MEMBER_NAME, site: SITE_NAME },
+  roundTrip: { a: SITE_NAME, b: SITE_NAME, ms: numberIn(0, ROUND_TRIP_MS_MAX) },
 
-  request: { since: 1, fields: { member, request: REQUEST } },
-  watch: { since: 1, fields: { member, create: WATCH_CREATE, requireLeader: v.optional(v.boolean()) } },
-  say: { since: 1, fields: { member, requestId: COUNT, message: WATCH_MESSAGE } },
-  taken: { since: 1, fields: { member, requestId: COUNT, count: COUNT } },
-  cancel: { since: 1, fields: { member, requestId: COUNT } },
+  request: { member, request: REQUEST },
+  watch: { member, create: WATCH_CREATE, requireLeader: v.optional(v.boolean()) },
+  say: { member, requestId: COUNT, message: WATCH_MESSAGE },
+  taken: { member, requestId: COUNT, count: COUNT },
+  cancel: { member, requestId: COUNT },
 };
 
-/** The version of runs that align the members' ticks. A `pin` of an older run leaves them as they are. */
-export const ALIGNED_RUN_VERSION = 16;
-
-/** The first format that holds an action. */
-export function firstVersionOf(action: ClusterAction): number {
-  return action.kind === "pin" && action.alignsTicks ? ALIGNED_RUN_VERSION : SAVED_ACTIONS[action.kind].since;
-}
-
-const FIELDS = Object.entries(SAVED_ACTIONS).map(([kind, { fields }]) => [kind, fields]);
-
-export const ACTION = variantOf<ClusterAction>(Object.fromEntries(FIELDS));
+export const ACTION = variantOf<ClusterAction>(SAVED_ACTIONS);

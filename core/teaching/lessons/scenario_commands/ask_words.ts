@@ -3,7 +3,7 @@
 import { ask } from "../../what_if/ask.ts";
 import { resolveQuestion } from "../../what_if/named_question.ts";
 import type { Question, WhatIfAnswer } from "../../what_if/question.ts";
-import { SCENARIO_EN } from "../../what_if/scenario_sentences.ts";
+import { ANSWERS_EN } from "../../what_if/sentences_en.ts";
 import { readMember } from "./action_words.ts";
 import type { Arguments } from "./arguments.ts";
 import type { ScriptCluster } from "../script_cluster.ts";
@@ -48,11 +48,11 @@ export function runAskCommand(args: Arguments, cluster: ScriptCluster): AskedQue
   // Scenario output must stay stable, so the "giveUp" steps are omitted. The entry is already lost before its
   // last holders return.
   const steps = answer.future?.steps.filter(({ step }) => step.kind !== "giveUp").map(({ step }, at) =>
-    `  ${at + 1}. ${SCENARIO_EN.step(step, nameOf)}`
+    `  ${at + 1}. ${ANSWERS_EN.step(step, nameOf)}`
   );
   const which = question.kind === "lost" && question.hasRival && run.sim.leader() === null
     ? `, for term ${question.term}`
     : "";
-  const lines = [`${answer.answer}${which}: ${SCENARIO_EN.short(answer, question, nameOf)}`, ...steps ?? []];
+  const lines = [`${answer.answer}${which}: ${ANSWERS_EN.short(answer, question, nameOf)}`, ...steps ?? []];
   return { kind, answer: answer.answer, text: wanted === answer.answer ? "ok" : lines.join("\n") };
 }

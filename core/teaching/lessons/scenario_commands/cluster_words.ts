@@ -85,9 +85,8 @@ export function readClusterPlan(args: Arguments): SimSettings {
   };
 }
 
-/** Scenarios from before this word must keep their output, so the default is the behaviour of that time. */
 function readBehaviour(args: Arguments): number {
-  const behaviour = args.namedNumber("behaviour", FIRST_NAMED_BEHAVIOUR);
+  const behaviour = args.namedNumber("behaviour", BEHAVIOUR);
   if (isBehaviour(behaviour)) return behaviour;
   const advice = behaviour > BEHAVIOUR ? "; this scenario needs a newer Flotilla" : "";
   return args.fail(`expected behaviour= from ${FIRST_NAMED_BEHAVIOUR} to ${BEHAVIOUR}${advice}`);

@@ -9,7 +9,8 @@ import type { Arguments } from "./arguments.ts";
 import { outcomeText, requestText } from "./client_words.ts";
 import { readMember } from "./action_words.ts";
 import { sentenceOf } from "#core/cluster/sentences/sentences.ts";
-import { SCENARIO_CHINESE, SCENARIO_ENGLISH } from "#core/cluster/sentences/scenario_sentences.ts";
+import { ENGLISH } from "#core/cluster/sentences/sentences_en.ts";
+import { CHINESE } from "#core/cluster/sentences/sentences_zh.ts";
 import { suggestion } from "../scenario_error.ts";
 import type { ScriptCluster } from "../script_cluster.ts";
 import { textTable } from "../text_table.ts";
@@ -128,9 +129,7 @@ export function showEvents(args: Arguments, cluster: ScriptCluster): string {
   const kinds = readKinds(args);
   const last = args.namedNumber("last", EVENTS_LAST);
   const sinceMs = args.namedDuration("since", 0);
-  const language = args.namedChoice("language", ["en", "zh"], "en") === "en"
-    ? SCENARIO_ENGLISH
-    : SCENARIO_CHINESE;
+  const language = args.namedChoice("language", ["en", "zh"], "en") === "en" ? ENGLISH : CHINESE;
   const of = args.named("of");
   const member = of === null ? null : readMember(args, cluster, of);
   const nameOf = (id: MemberId) => cluster.names.shown(id);

@@ -2,6 +2,7 @@
 // responses, so writes pile up once the link is full.
 
 import { assert } from "#core/base/assert.ts";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 import { utf8 } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import { Simulator } from "#core/cluster/sim/simulator.ts";
@@ -30,6 +31,7 @@ export function backlogUnderLoad(
     size,
     timing: ETCD_TIMING,
     rules: ETCD_RULES,
+    behaviour: BEHAVIOUR,
     link: { delayMsMin: 1, delayMsMax: 1, lossPerMille: 0, duplicatePerMille: 0 },
     diskDelayMsMin: 1,
     diskDelayMsMax: 1,

@@ -2,6 +2,7 @@
 // each cut then continues from the same keyframe, so that the runs differ only in that.
 
 import { assert } from "#core/base/assert.ts";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 import { ClusterInvariants } from "#core/cluster/verification/cluster_invariants.ts";
 import { ETCD_RULES } from "#core/member/options.ts";
 import type { SimSettings } from "#core/cluster/sim/sim_settings.ts";
@@ -46,6 +47,7 @@ function planOf(size: number, seed: number): SimSettings {
     size,
     timing: { tickMs: TICK_MS, heartbeatTicks: 6, electionTicks: ELECTION_TICKS, requestTimeoutTicks: 70 },
     rules: ETCD_RULES,
+    behaviour: BEHAVIOUR,
     link: { delayMsMin: 1, delayMsMax: 4, lossPerMille: 0, duplicatePerMille: 0 },
     diskDelayMsMin: 1,
     diskDelayMsMax: 3,

@@ -7,6 +7,7 @@
 // and inflate the count.
 
 import { assert } from "#core/base/assert.ts";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 import { utf8 } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
@@ -153,6 +154,7 @@ function planOf(size: number, links: LinkPlan, seed: number): SimSettings {
     size,
     timing: { ...ETCD_TIMING, tickMs: tickUnitsOf(links) },
     rules: ETCD_RULES,
+    behaviour: BEHAVIOUR,
     link: {
       delayMsMin: links.within.min,
       delayMsMax: links.within.max,

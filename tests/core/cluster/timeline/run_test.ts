@@ -10,7 +10,7 @@ import {
   fileOf,
   openRun,
   readRunText,
-  RUN_FILE_VERSION,
+  RUN_VERSION,
   runFileToText,
 } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { readRunQuery, runQuery } from "#workers/share/run_link.ts";
@@ -132,7 +132,7 @@ Deno.test("text that is not a run, a broken run and a run of a newer version are
     ["[]", "notARun"],
     ["{}", "notARun"],
     [whole.slice(0, -20), "broken"],
-    [whole.replace(`"flotillaRun":${RUN_FILE_VERSION}`, `"flotillaRun":${RUN_FILE_VERSION + 1}`), "newer"],
+    [whole.replace(`"flotillaRun":${RUN_VERSION}`, `"flotillaRun":${RUN_VERSION + 1}`), "newer"],
     [whole.replace('"size":3', '"size":30'), "broken"],
     [whole.replace('"kind":"crash"', '"kind":"explode"'), "broken"],
   ];
@@ -143,7 +143,7 @@ Deno.test("text that is not a run, a broken run and a run of a newer version are
   if (foreign.kind === "run") assert.equal(openRun(foreign.file).kind, "broken");
 });
 
-Deno.test("a run without empty first entries has a format of its own, in files and in links", async () => {
+Deno.test("a run without empty first entries replays from its file and its link", async () => {
   const run = new SimRun({ plan: { size: 3, profile: "teaching", rules: "paper", seed: 4 } });
   run.advanceTo(2_000);
   assert.deepEqual(run.sim.views().map(({ lastIndex }) => lastIndex), [0, 0, 0]);
@@ -152,8 +152,6 @@ Deno.test("a run without empty first entries has a format of its own, in files a
   const text = runFileToText(fileOf(run));
   const query = await runQuery(fileOf(run));
 
-  assert.match(text, /^\{"flotillaRun":5,/);
-  assert.equal(query.get("v"), "5");
   for (const reading of [readRunText(text), await readRunQuery(query)]) {
     assert.equal(reading.kind, "run");
     if (reading.kind !== "run") continue;
