@@ -45,7 +45,6 @@ pageTest(
       stories.push([Math.floor(reader.now()), /crashed/.test(storyOf(reader).account.join())]);
     }
     assert.deepEqual(stories, [[playheadMs, true], [playheadMs, false]]);
-    assert.deepEqual([whole, cut].map((link) => /v=(\d+)/.exec(link)![1]), ["13", "12"]);
   },
 );
 

@@ -29,32 +29,32 @@ Deno.test("events become sentences with the member, the cause and the effect, in
     [
       { kind: "role", role: "candidate", term: 4, leader: null },
       {},
-      "n3's timer ran out. It asks for votes in term 4.",
-      "n3 的计时器走完了。它请求大家在任期 4 投票给自己。",
+      "n3's election timeout fired. It requests votes in term 4.",
+      "n3 的选举计时器到期。它在任期 4 请求投票。",
     ],
     [
       { kind: "role", role: "candidate", term: 4, leader: null },
       { cause: "transfer" },
-      "The leader hands over to n3. It asks for votes in term 4.",
-      "领导者把位置让给 n3。它请求大家在任期 4 投票给自己。",
+      "The leader hands over to n3. It requests votes in term 4.",
+      "领导者把领导权交给 n3。它在任期 4 请求投票。",
     ],
     [
       { kind: "role", role: "candidate", term: 5, leader: null },
       { roleBefore: "candidate", termBefore: 4 },
-      "Nobody won term 4. n3 asks for votes in term 5.",
-      "任期 4 没有人当选。n3 请求大家在任期 5 投票给自己。",
+      "Term 4 had no winner. n3 requests votes in term 5.",
+      "任期 4 没有候选者当选。n3 在任期 5 请求投票。",
     ],
     [
       { kind: "role", role: "leader", term: 4, leader: memberIdOf(3) },
       { roleBefore: "candidate" },
-      "n3 leads term 4. It starts with an empty entry.",
-      "n3 成为任期 4 的领导者，先写下一条空日志。",
+      "n3 is the leader in term 4. It appends an empty entry.",
+      "任期 4 的领导者是 n3。它先写入一条空条目。",
     ],
     [
       { kind: "role", role: "follower", term: 4, leader: null },
       { roleBefore: "leader", termBefore: 3 },
       "n3 sees term 4 and steps down.",
-      "n3 看到任期 4，于是退位。",
+      "n3 见到任期 4，于是退位。",
     ],
     [
       {
@@ -66,7 +66,7 @@ Deno.test("events become sentences with the member, the cause and the effect, in
         reason: { kind: "votedFor", member: memberIdOf(2) },
       },
       {},
-      "n3 says no to n1 in term 4: it voted for n2.",
+      "n3 rejects n1 in term 4: it voted for n2.",
       "n3 在任期 4 拒绝投票给 n1：它已投给 n2。",
     ],
     [
@@ -79,13 +79,13 @@ Deno.test("events become sentences with the member, the cause and the effect, in
         reason: { kind: "newerLog", own: { term: 3, index: 9 }, candidate: { term: 2, index: 12 } },
       },
       {},
-      "n3 says no to n1 in term 4: its log ends at 3/9, the candidate's at 2/12.",
+      "n3 rejects n1 in term 4: its log ends at 3/9, the candidate's at 2/12.",
       "n3 在任期 4 拒绝投票给 n1：它的日志到 3/9，候选者的只到 2/12。",
     ],
     [
       { kind: "voteCounted", from: one, granted: true, granteds: 2, needed: 3 },
       { roleBefore: "candidate" },
-      "n1 says yes. n3 has 2 of the 3 votes it needs.",
+      "n1 grants its vote. n3 has 2 of the 3 votes it needs.",
       "n1 同意。n3 需要 3 票，现在有 2 票。",
     ],
     [
@@ -98,13 +98,13 @@ Deno.test("events become sentences with the member, the cause and the effect, in
       { kind: "recovered", entryCount: 18, snapshotIndex: 0, tornBytes: 7, term: 3 },
       {},
       "n3 is back. It read term 3 and 18 entries from disk. It cuts off a torn tail of 7 bytes.",
-      "n3 回来了。任期 3 和 18 条日志都从磁盘读回。末尾没写完的 7 字节已剪掉。",
+      "n3 恢复运行。任期 3 和 18 条日志都从磁盘读回。末尾不完整的 7 字节已截掉。",
     ],
     [
       { kind: "refused", what: "vote", why: { kind: "inLease", member: one, ticks: 2 } },
       {},
-      "n3 ignores a request for votes: it heard its leader n1 2 ticks ago.",
-      "n3 不理会拉票：它在 2 个滴答前还听到领导者 n1。",
+      "n3 ignores a vote request: it heard from its leader n1 2 ticks ago.",
+      "n3 忽略投票请求：它在 2 个 tick 前收到过领导者 n1 的消息。",
     ],
   ];
   for (const [event, fields, en, zh] of cases) {

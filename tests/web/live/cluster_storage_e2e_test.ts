@@ -1,6 +1,7 @@
 // How a cluster in a tab uses the browser's storage: disks that were modified from outside, a cluster that is
 // deleted to free space for another, a storage that is missing or full.
 
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 import assert from "node:assert/strict";
 import { rangeRequest } from "#core/member/kv/requests.ts";
 import { browserTest } from "../../support/browser.ts";
@@ -61,7 +62,7 @@ browserTest(
     await waitForLeader(page);
     const { members, returned, plan } = await frameOf(page);
     // A run of the gallery gave the plan: its broken rule stays with it.
-    assert.deepEqual(plan, { size: 5, profile: "etcd", rules: "textbook", seed: 3, behaviour: 5 });
+    assert.deepEqual(plan, { size: 5, profile: "etcd", rules: "textbook", seed: 3, behaviour: BEHAVIOUR });
     assert.equal(members.length, 5);
     assert.equal(returned, null);
     assert.equal(await page.evaluate(() => harness.get("k")), null);

@@ -47,7 +47,9 @@ function dropFourth(builder: RunBuilder): void {
   if (builder.run.plan.literal) builder.voters(1, [1, 2, 3]);
   else {
     const request = { kind: "memberRemove", member: builder.id(4) } as const;
+    const { lastIndex } = builder.view(1);
     builder.act({ kind: "request", member: builder.id(1), request });
+    builder.until("the leader has appended it", () => builder.view(1).lastIndex > lastIndex);
   }
   builder.until("all have the entry", () => builder.all.every((number) => hasAll(builder, number)));
   builder.moment();
