@@ -11,7 +11,7 @@ import {
   nearestFlag,
 } from "./flag_table.ts";
 import { integerOf } from "./integer.ts";
-import { strayCharacterAdvice, visible } from "./stray_characters.ts";
+import { strayCharacterAdvice, visible, withoutInvisible } from "./stray_characters.ts";
 import { type Endpoint, parseUrls } from "./urls.ts";
 
 interface Value {
@@ -86,13 +86,19 @@ function strayWordAdvice(word: string, before: string): string {
   return strayCharacterAdvice(word) ?? 'flags begin with "--", see --help';
 }
 
-export function readEnvironment(env: ReadonlyMap<string, string>, { values, warnings }: GivenFlags): void {
+export function readEnvironment(
+  env: ReadonlyMap<string, string>,
+  { values, errors, warnings }: GivenFlags,
+): void {
   const nameOf = new Map(FLAGS.map(({ name }) => [envNameOf(name), name]));
   for (const [variable, written] of env) {
     // docker's --env-file keeps the quotes.
     const text = written.replace(/^(["'])(.*)\1$/s, "$2");
     const name = nameOf.get(variable);
     if (name === undefined) {
+      if (nameOf.has(withoutInvisible(variable))) {
+        errors.push(`environment variable "${visible(variable)}": ${strayCharacterAdvice(variable)}`);
+      }
       if (!variable.startsWith("ETCD_")) continue;
       const meant = nearestFlag(variable.slice("ETCD_".length));
       const advice = meant === null ? "" : `; did you mean ${envNameOf(meant)}?`;

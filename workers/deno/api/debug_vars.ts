@@ -2,6 +2,7 @@
 // raft.status)
 
 import { shortId } from "#core/base/ids.ts";
+import { flagsOf, withoutSecrets } from "#core/etcd/join/remembered.ts";
 import type { Member } from "#core/member/member.ts";
 import type { MemberView, PeerProgress } from "#core/member/view/view.ts";
 
@@ -28,7 +29,7 @@ export function debugVars(member: Pick<Member, "view">): string {
   const own = { match: view.durableIndex, next: view.lastIndex + 1, state: PROGRESS.replicate };
   if (view.role === "leader") progress.push([shortId(view.id), own]);
   const vars = {
-    cmdline: [Deno.execPath(), ...Deno.args],
+    cmdline: [Deno.execPath(), ...publicArguments()],
     memstats: { Alloc: heapUsed, Sys: rss, HeapAlloc: heapUsed, HeapSys: heapTotal },
     "raft.status": {
       id: shortId(view.id),
@@ -44,4 +45,11 @@ export function debugVars(member: Pick<Member, "view">): string {
   };
   const lines = Object.entries(vars).map(([name, value]) => `"${name}": ${JSON.stringify(value)}`);
   return `{\n${lines.join(",\n")}\n}\n`;
+}
+
+/** This page needs no login, so it shows only a member's own flags, and those without their secrets. */
+function publicArguments(): string[] {
+  return Object.entries(withoutSecrets(flagsOf(Deno.args))).flatMap(([name, value]) =>
+    value === "true" || value === "false" ? `--${name}=${value}` : [`--${name}`, value]
+  );
 }

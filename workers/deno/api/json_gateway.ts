@@ -281,12 +281,14 @@ function malformed(why: string): EtcdError {
   return otherError(why, "invalidArgument");
 }
 
-/** etcd's gateway passes the header Authorization on unchanged. Client certificates do not apply to it. */
+/** etcd's gateway passes on Authorization, and each header Grpc-Metadata-NAME as NAME. Client certificates do not apply to it. */
 function clientHeadersOf({ headers }: http.IncomingMessage): ClientHeaders {
   const hasLeader = headers["grpc-metadata-hasleader"];
+  const token = headers["grpc-metadata-token"] ?? headers.authorization ??
+    headers["grpc-metadata-authorization"];
   return toClientHeaders({
     hasLeader: typeof hasLeader === "string" ? hasLeader : undefined,
-    token: headers.authorization,
+    token: token?.toString(),
     commonName: null,
   });
 }

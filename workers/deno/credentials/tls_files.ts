@@ -60,9 +60,12 @@ export async function readTls(
     expectPair({ cert, key });
     tls.createSecureContext({ cert, key, ...(ca === undefined ? {} : { ca }) });
   } catch (error) {
+    const { message } = error as Error;
     return refusal(
-      `${certFile} and ${keyFile} cannot be used: ${(error as Error).message}`,
-      "name a certificate in PEM form and the key that belongs to it",
+      `${certFile} and ${keyFile} cannot be used: ${message}`,
+      /key too small/i.test(message)
+        ? "an RSA key needs at least 2048 bits, so issue a new certificate with a longer key"
+        : "name a certificate in PEM form and the key that belongs to it",
     );
   }
   const revoked = flags.revocationFile === ""

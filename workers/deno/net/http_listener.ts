@@ -14,6 +14,8 @@ export interface ListenerOptions extends Pick<Listener<string>, "policy" | "onRe
   readonly upgrades?: (request: http.IncomingMessage) => boolean;
 }
 
+type ParseError = NodeJS.ErrnoException & { readonly rawPacket?: Buffer };
+
 /** As in Go. */
 const HEADER_BYTES_MAX = 1 << 20;
 /** Pipelined requests with unread responses. A connection with more of them is closed. */
@@ -42,15 +44,23 @@ export function httpListener<Name extends string>(
     if (count > PIPELINED_COUNT_MAX) return void socket.destroy();
     dispatch(request, response);
   });
-  server.on("clientError", ({ code = "" }: NodeJS.ErrnoException, socket: net.Socket) => {
+  server.on("clientError", ({ code = "", rawPacket }: ParseError, socket: net.Socket) => {
     // A response could be under way.
     if (!code.startsWith("HPE_") || unanswered.get(socket)) return void socket.destroy();
     const status = code === "HPE_HEADER_OVERFLOW" ? 431 : 400;
-    const reason = code === "HPE_INVALID_URL" ? "percent-encode the URL" : http.STATUS_CODES[status];
+    const reason = adviceFor(code, rawPacket) ?? http.STATUS_CODES[status];
     const head = `HTTP/1.1 ${status} ${http.STATUS_CODES[status]}\r\nConnection: close\r\n\r\n`;
     socket.end(`${head}${reason}\n`, () => socket.destroy());
   });
   return server;
+}
+
+function adviceFor(code: string, packet: Buffer | undefined): string | null {
+  const [head = ""] = packet?.toString("latin1").split("\r\n\r\n") ?? [];
+  if (/ HTTP\/1\.[01]/.test(head) && /(?<!\r)\n/.test(head)) {
+    return "a line of the request ends with a line feed alone; end each with CRLF (\\r\\n)";
+  }
+  return code === "HPE_INVALID_URL" ? "percent-encode the URL" : null;
 }
 
 /**

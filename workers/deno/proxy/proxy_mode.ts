@@ -8,6 +8,7 @@ import type { MemberConfig } from "#core/etcd/flags/flags.ts";
 import type { TlsFlags } from "#core/etcd/flags/tls_flags.ts";
 import type { ClientPort } from "../api/client_port.ts";
 import { unusable } from "../disk/data_dir.ts";
+import { syncFile } from "../disk/files.ts";
 import { EndpointPool } from "../client/endpoint_pool.ts";
 import { fetchMembers } from "../peer/ask_peer.ts";
 import { createHttpRelay } from "./http_relay.ts";
@@ -182,6 +183,7 @@ class MemberSearch {
 function savePeerUrls(dataDir: string, peerUrls: readonly string[]): void {
   const file = clusterFile(dataDir);
   Deno.writeTextFileSync(`${file}.bak`, JSON.stringify({ PeerURLs: peerUrls }), { mode: 0o600 });
+  syncFile(`${file}.bak`);
   Deno.renameSync(`${file}.bak`, file);
 }
 

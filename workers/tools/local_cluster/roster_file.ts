@@ -5,7 +5,7 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { placeOfName } from "#core/cluster/identity.ts";
 import { isSiteLayout, type SiteLayout } from "#core/cluster/sites/sites.ts";
-import { exists } from "../../deno/disk/files.ts";
+import { exists, syncFile, syncPath } from "../../deno/disk/files.ts";
 import { ClusterError } from "./cluster_error.ts";
 
 const FILE_NAME = "members.flotilla.json";
@@ -25,7 +25,9 @@ export function saveRoster(folder: string, { members, layout }: Roster): void {
   };
   try {
     Deno.writeTextFileSync(`${path}.tmp`, `${JSON.stringify(saved, null, 2)}\n`);
+    syncFile(`${path}.tmp`);
     Deno.renameSync(`${path}.tmp`, path);
+    syncPath(folder);
   } catch (error) {
     throw new ClusterError(`cannot save the list of members: ${(error as Error).message}`);
   }
