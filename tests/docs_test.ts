@@ -108,32 +108,6 @@ Deno.test("every link to a section finds its heading", async () => {
   assert.ok(links.length > 100);
 });
 
-/** Sections that releases name in their messages, READMEs and notes, or that readers may have linked to. */
-const RELEASED_ANCHORS = {
-  "tcp.md": "a-lost-majority two-clusters when-the-cluster-does-not-work a-local-cluster several-machines " +
-    "starting-members-by-hand authentication tls",
-  "tcp.zh.md": "集群不工作时 本地集群 多台机器 手动启动成员",
-  "page.md": "textbook-rules",
-  "simulator.md": "as-in-etcd",
-  "etcd.md": "security-fixes",
-  "production.md": "repair-procedures",
-  "sizing.md": "placements",
-  "lessons.zh.md": "无障碍",
-  "reference.md": "reference joining resuming-a-member signals what-a-member-reports " +
-    "faults-without-cluster-start ctl-and-etcdctl logins-and-permissions the-web-ui what-happened " +
-    "members-and-their-logs recovery-in-watch runs the-console the-scenario-language commands play sizing cluster " +
-    "member ctl grpc-proxy gateway discovery restore observe run possible incident class site check go logs " +
-    "write-raft hunt worlds trace bench completion",
-};
-
-Deno.test("the sections that releases point to exist", () => {
-  const links = Object.entries(RELEASED_ANCHORS).flatMap(([page, anchors]) =>
-    anchors.split(" ").map((anchor) => `docs/${page}#${anchor}`)
-  );
-
-  assert.deepEqual(links.filter((link) => !hasAnchor(new URL(link, ROOT))), []);
-});
-
 const REFERENCE = new URL("docs/reference.md", ROOT);
 
 Deno.test("no heading of the reference takes the anchor of a later one", () => {

@@ -126,39 +126,6 @@ Deno.test("only files with a hash in their names are kept for ever", () => {
   assert.equal(headersOf("/embed.js")["Access-Control-Allow-Origin"], "*");
 });
 
-/** Flags that users' scripts may contain. A new name keeps the old one. */
-const RELEASED_FLAGS: Readonly<Record<string, string>> = {
-  bench: "--seconds --minutes --members --clients --puts --only --with-etcd --picture",
-  check:
-    "--stage --seed --seeds --build --minutes --json --format --trust --class --out --jobs --site --protocol --seconds --nodes --new",
-  cluster: "-f -p",
-  go: "--count --timeout --time --seed --keep-going --cores --lab-only --json --lang --no-page",
-  hunt: "--seed --count --minutes --jobs --broken --out",
-  incident: "--etcd --new-etcd --lang --report",
-  logs: "--test --json --lang --parser --shiviz --no-page",
-  sizing: "--rtt --json --lang",
-  possible: "--json --lang --save --exam --seed --difficulty --format",
-  run: "--code --ask",
-  trace: "--seed --check --count",
-  worlds: "--minutes --only --worlds --broken",
-  "write-raft": "--exercise --format --seed --seeds --json",
-  play: "--port --host --no-open",
-  class: "--lan --host --port --no-open",
-  site: "--base --source",
-};
-
-Deno.test("each tool's help explains every released flag", async () => {
-  for (const [name, flags] of Object.entries(RELEASED_FLAGS)) {
-    const { code, stdout } = await flotilla([name, "--help"], { env: { DENO: Deno.execPath() } });
-
-    assert.equal(code, 0, name);
-    assert.match(stdout, /^usage: /, name);
-    for (const flag of flags.split(" ")) {
-      assert.match(stdout, new RegExp(`^  ${flag}( \\S+)?  +\\S`, "m"), name);
-    }
-  }
-});
-
 Deno.test("the project's own scripts print their usage when asked, and do nothing else", async () => {
   for (const name of ["fuzz", "gallery", "lessons", "raft-testdata", "scenarios", "storm", "test"]) {
     const { code, stdout } = await new Deno.Command(Deno.execPath(), { args: ["task", name, "--help"] })

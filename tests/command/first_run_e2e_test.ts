@@ -293,26 +293,6 @@ campusTest("an install that lacks a package, or has a damaged record, is repaire
   }
 });
 
-const DENO_ALONE = "rm ../path/node ../path/npm; PATH=$PWD/../path deno task -q build";
-
-for (const [installer, command] of Object.entries({ npm: "./flotilla build", Deno: DENO_ALONE })) {
-  campusTest(`${installer} installs over the linked packages of 0.6.0`, async ({ clone, plain }) => {
-    const env = { NPM_CONFIG_REGISTRY: plain };
-    clone.installDeno();
-    const linked = await clone.run(
-      "sed -i s/hoisted/isolated/ deno.json && deno install && sed -i s/isolated/hoisted/ deno.json && " +
-        "test -L node_modules/page",
-      env,
-    );
-    assert.equal(linked.code, 0, linked.output);
-
-    const { output } = await clone.run(command, env);
-
-    assert.match(output, PAGE);
-    assert.equal(clone.has("node_modules/.deno/page@1.0.0"), false);
-  });
-}
-
 for (const first of ["./flotilla build", "deno task build"]) {
   campusTest(`after ${first}, an update keeps the files of a running command`, async ({ clone, plain }) => {
     const env = { NPM_CONFIG_REGISTRY: plain };

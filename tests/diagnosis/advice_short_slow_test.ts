@@ -1,7 +1,7 @@
 // The search for harmful advice, in process. advice_slow_test.ts plays more histories.
 
 import assert from "node:assert/strict";
-import { type Evidence, hasServed } from "#core/etcd/diagnosis/evidence.ts";
+import type { Evidence } from "#core/etcd/diagnosis/evidence.ts";
 import { PRODUCT } from "./model_site.ts";
 import { search } from "./search.ts";
 
@@ -11,19 +11,6 @@ Deno.test("following the advice keeps every write", async () => {
 
 Deno.test("starts and restarts in any order are neither stopped nor accused", async () => {
   assert.deepEqual(await search("restarts", { count: 5 }), []);
-});
-
-Deno.test("the search finds a restored member that is accused because it was published before its first entry", async () => {
-  const compare: typeof PRODUCT.compare = (own, peer, hasSameKeys) => {
-    const { id, lastTerm } = own.holdings!.details!, found = PRODUCT.compare(own, peer, hasSameKeys);
-    const isSuspect = lastTerm <= 1 && peer.members.some((one) => one.id === id && hasServed(one));
-    return isSuspect ? { ...found, history: "other" } : found;
-  };
-  const until = /^n\d (is accused|has stopped)/;
-
-  const failures = await search("restarts", { count: 100, product: { ...PRODUCT, compare }, until });
-
-  assert.match(failures.at(-1)?.message ?? "", until);
 });
 
 /** The evidence of a member that takes every data directory for empty. */

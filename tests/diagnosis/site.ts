@@ -60,8 +60,6 @@ export const listOf = (machines: readonly Machine[]) =>
   machines.map((one) => `${one.name}=${urlOf(one)}`).join();
 
 /** As the manual's restore of all members gives it. */
-export const RESTORED_TOKEN = "restored";
-export const isRestored = ({ flags }: Machine) => flags["initial-cluster-token"] === RESTORED_TOKEN;
 
 const configs = new Map<string, MemberConfig>();
 

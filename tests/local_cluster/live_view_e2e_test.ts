@@ -23,7 +23,7 @@ function liveViewTest(
   run: (page: Page, operator: ClusterOperator) => Promise<void>,
 ): void {
   browserTest(name, "blank", async ({ page, url, complaints }) => {
-    const flags = [`--cors=${new URL(url).origin}`, "--experimental-flotilla-release=3.5", "--pre-vote"];
+    const flags = [`--cors=${new URL(url).origin}`, "--etcd-release=3.5", "--pre-vote"];
     await using cluster = await startTemporaryCluster(placement, { flags });
     const operator = new ClusterOperator(cluster);
     const control = new PageControl(operator, () => Promise.resolve({ url, close: () => {} }));

@@ -88,7 +88,7 @@ Deno.test("the proxy stays with an isolated member, and leaves a crashed one", (
   assert.match(play("crash n2", "run for=1s", "proxy show"), /at n3/);
 });
 
-Deno.test("a run with a quota needs format 9, because older releases would ignore the quota", () => {
+Deno.test("a saved run keeps its quota", () => {
   const runner = new ScenarioRunner({ carry: RecordedRun.carry });
   clusterOf("2+1 quota=1048576", runner);
 

@@ -123,7 +123,7 @@ export class StormCluster extends LocalCluster {
     const { etcd, defect } = this.#programs;
     const flags = this.template!.flags.filter((flag) => !flag.startsWith("--experimental-flotilla"));
     if (etcd !== null && at < etcd.count) return [etcd.programs[at % etcd.programs.length]!, ...flags];
-    const own = [`--experimental-flotilla-release=${this.emulated}`, PROGRESS_FLAG];
+    const own = [`--etcd-release=${this.emulated}`, PROGRESS_FLAG];
     return [...MEMBER, defect ?? "none", ...flags, ...own, ...(etcd === null ? SNAPSHOT_FLAGS : [])];
   }
 

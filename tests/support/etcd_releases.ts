@@ -23,7 +23,7 @@ export function releaseTests(
     const program = has("etcdctl") ? programOf(release) : null;
     const named = name.replace("RELEASE", release);
     if (program === null) reportSkipped(named, remedyFor(release));
-    const ourFlags = ["--experimental-flotilla-release", release];
+    const ourFlags = ["--etcd-release", release];
     Deno.test({
       name: named,
       ignore: program === null,

@@ -119,7 +119,6 @@ export const FLAG_MEANINGS_ZH: Readonly<Record<string, string>> = {
 
   "--experimental-flotilla-trace":
     "在客户端端口的 GET /flotilla/trace 上实时提供投票、消息、计时器和日志的跟踪记录。etcd 没有这个参数。",
-  "--experimental-flotilla-release": olderName("--etcd-release"),
   "--experimental-enable-lease-checkpoint": "把长租约的剩余时间写入日志，以免新领导者从头计时。",
   "--experimental-initial-corrupt-check": "提供服务之前先与其他成员比对数据，不一致就停止。",
   "--experimental-corrupt-check-time": CORRUPT_CHECK,

@@ -110,10 +110,7 @@ function isRestoredWithout({ holdings: one }: Compared, { holdings: other }: Com
   return hasFirstEntry || (loaded?.index === one!.details!.applied && loaded.revision !== one!.revision);
 }
 
-/**
- * Whether the first was just restored, although the second knows it to have served. That proves nothing: release
- * 0.4.0 publishes a member at its first heartbeat, which can arrive long before its first entry.
- */
+/** Whether the first was just restored, although the second knows it to have served. Hashes tell from what. */
 function mayBeRestoredAgain(one: Compared, other: Compared): boolean {
   const entry = entryOf(one, other);
   return isJustRestored(one.holdings) && entry !== undefined && hasServed(entry);

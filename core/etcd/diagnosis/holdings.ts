@@ -29,9 +29,9 @@ interface Details {
   readonly hasLeader: boolean;
   /** The log still begins at index 1, which the log of a restored cluster never does. */
   readonly hasFirstEntry: boolean;
-  /** Of the snapshot that the member last loaded. Release 0.4.0 does not tell. */
+  /** Of the snapshot that the member last loaded. `BLANK_REPORT` has none. */
   readonly loaded?: { readonly index: LogIndex; readonly revision: Revision };
-  /** Of the newest committed entry, which may be a leader's empty one. Release 0.4.0 does not tell. */
+  /** Of the newest committed entry, which may be a leader's empty one. `BLANK_REPORT` has none. */
   readonly commit?: Omit<Mark, "crc">;
   /** Of the newest committed entry that has data. */
   readonly committed: Mark | null;
@@ -122,7 +122,7 @@ export function matchesIn(member: HoldingMember, { details }: Holdings): Matches
 export interface Report {
   readonly holdings: Holdings;
   readonly matches: Matches | null;
-  /** Of its data directory: a duration, because the two clocks may differ. Release 0.5.0 does not tell. */
+  /** Of its data directory: a duration, because the two clocks may differ. */
   readonly ageMs?: number;
 }
 

@@ -27,6 +27,9 @@ export interface GivenFlags {
   asked: { readonly kind: "help"; readonly text: string } | { readonly kind: "version" } | null;
 }
 
+/** Refused wherever it is given. Other unknown variables and keys only warn, but this one chose the release. */
+export const FORMER_RELEASE_FLAG = "experimental-flotilla-release";
+
 /** @param more flags to accept besides etcd's. */
 export function readArguments(
   argv: readonly string[],
@@ -60,7 +63,7 @@ export function readArguments(
         at += 1;
       }
       if (flag === undefined) {
-        const meant = nearestFlag(name, more.keys());
+        const meant = name === FORMER_RELEASE_FLAG ? "etcd-release" : nearestFlag(name, more.keys());
         const advice = meant === null ? "--help lists the flags" : `did you mean --${meant}?`;
         given.errors.push(
           `flag provided but not defined: -${visible(name)}; ${strayCharacterAdvice(name) ?? advice}`,
@@ -95,7 +98,9 @@ export function readEnvironment(
     // docker's --env-file keeps the quotes.
     const text = written.replace(/^(["'])(.*)\1$/s, "$2");
     const name = nameOf.get(variable);
-    if (name === undefined) {
+    if (variable === envNameOf(FORMER_RELEASE_FLAG) && text !== "") {
+      errors.push(`${variable} no longer exists; use --etcd-release, or ${envNameOf("etcd-release")}`);
+    } else if (name === undefined) {
       if (nameOf.has(withoutInvisible(variable))) {
         errors.push(`environment variable "${visible(variable)}": ${strayCharacterAdvice(variable)}`);
       }

@@ -219,8 +219,6 @@ Experimental:
   --experimental-flotilla-trace 'false'
     Serve a live trace of votes, messages, timers and log at GET /flotilla/trace on the client port. Not an etcd flag.
     Without this flag, a member that starts alone or with --join or --host serves it while authentication is off.
-  --experimental-flotilla-release '3.4'
-    Older name of --etcd-release.
   --experimental-enable-lease-checkpoint 'false'
     Write the remaining time of long leases to the log, so that a new leader does not give them all of it again.
   --experimental-initial-corrupt-check 'false'

@@ -2,7 +2,14 @@
 // texts are those of etcd 3.4. Every error is one line that ends with what to do.
 
 import { readAuthToken } from "./auth_token_flag.ts";
-import { checkSupport, FlagReader, type GivenFlags, readArguments, readEnvironment } from "./flag_reader.ts";
+import {
+  checkSupport,
+  FlagReader,
+  FORMER_RELEASE_FLAG,
+  type GivenFlags,
+  readArguments,
+  readEnvironment,
+} from "./flag_reader.ts";
 import {
   envNameOf,
   type Flag,
@@ -92,6 +99,8 @@ export function parseConfigValues(
     const flag = FLAGS_BY_NAME.get(name);
     if (flag !== undefined) {
       given.values.set(name, { text: yamlToFlagText(flag, text), source: `${name} in ${path}` });
+    } else if (name === FORMER_RELEASE_FLAG) {
+      given.errors.push(`${name} in ${path} no longer exists; use etcd-release, the key of --etcd-release`);
     } else unknownKeys.push(`${name} in ${path} is not the name of a flag${adviceFor(name)}`);
   }
   given.warnings.push(...unknownKeys, ...remarks);

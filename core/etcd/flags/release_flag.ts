@@ -11,8 +11,9 @@ const SHORT_SNAPSHOT_COUNT = 10_000;
 
 /** Null if no flag names a release. */
 export function givenRelease(reader: FlagReader): ReleaseName | null {
-  const flag = reader.either("etcd-release", "experimental-flotilla-release");
-  return reader.isGiven(flag) ? reader.choice(flag, Object.keys(RELEASES)) as ReleaseName : null;
+  return reader.isGiven("etcd-release")
+    ? reader.choice("etcd-release", Object.keys(RELEASES)) as ReleaseName
+    : null;
 }
 
 /**

@@ -21,8 +21,7 @@ export interface ViewSummary extends
   readonly heard: readonly { readonly peer: string; readonly ticksAgo: PeerProgress["heardTicksAgo"] }[];
   /** Oldest first, at most `GLANCE_CELLS_MAX`. */
   readonly log: readonly LogCell[];
-  /** Members of 0.8.0 and earlier report neither of these. */
-  readonly snapshotIndex?: LogIndex;
+  readonly snapshotIndex: LogIndex;
   readonly setupIndex?: LogIndex | undefined;
 }
 

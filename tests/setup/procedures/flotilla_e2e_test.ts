@@ -17,7 +17,7 @@ const FLOTILLA = {
   release: "3.5",
   scheme: "http",
   hasLearner: false,
-  settings: "ETCD_LOGGER=zap\nETCD_EXPERIMENTAL_FLOTILLA_RELEASE=3.5\n",
+  settings: "ETCD_LOGGER=zap\nETCD_ETCD_RELEASE=3.5\n",
 } as const;
 
 const REPAIRS = {

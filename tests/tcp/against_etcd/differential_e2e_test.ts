@@ -129,7 +129,7 @@ newerEtcdTest("a member of release 3.5 answers a random script as etcd 3.5 does"
   const directory = await Deno.makeTempDir({ prefix: "flotilla-backend-" });
   try {
     await using etcd = await new RealEtcd("default", `${directory}/etcd`, newer("etcd")).start();
-    const extra = ["--experimental-flotilla-release", "3.5"];
+    const extra = ["--etcd-release", "3.5"];
     await withCluster(freePorts(1), { extra }, async ({ endpoints: [endpoint] }) => {
       const sides = [new Side(etcd.endpoint), new Side(endpoint!)] as const;
       try {

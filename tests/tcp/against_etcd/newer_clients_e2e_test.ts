@@ -35,7 +35,7 @@ Deno.test("a member serves today's clients: HTTP/2 before HTTP/1.1, WebSockets, 
     const member = bench.member([
       ...baseMemberFlags(bench, "solo", [securePort, peerPort]),
       ...["--initial-cluster", `solo=http://127.0.0.1:${peerPort}`, "--auto-tls"],
-      ...["--listen-client-urls", `${secure},${plain}`, "--experimental-flotilla-release", "3.5"],
+      ...["--listen-client-urls", `${secure},${plain}`, "--etcd-release", "3.5"],
     ]);
     await member.printed(/ready to serve client requests/);
     await member.printed(/"enabled capabilities for version","cluster-version":"3\.5"/);

@@ -82,7 +82,7 @@ Deno.test("a new member of release 3.4 exits when it dials etcd 3.7, and again a
 Deno.test("a new member of release 3.5 exits when etcd 3.7 calls it, but not when Flotilla as 3.7 does", async () => {
   await withBench(async (bench) => {
     const { seats: portPairs, flagsOf } = newCluster(bench), url = `http://127.0.0.1:${portPairs[0]![1]}`;
-    const member = bench.member([...flagsOf(0), "--experimental-flotilla-release=3.5"]);
+    const member = bench.member([...flagsOf(0), "--etcd-release=3.5"]);
     const cluster = await eventually("its peer port", async () => {
       const answer = await fetch(`${url}/members`);
       await answer.bytes();

@@ -10,7 +10,7 @@ import { eventually, freePorts, withClient } from "#workers/tools/local_members/
 import { newer, newerEtcdTest, outputOf } from "../../support/newer_etcd.ts";
 import { baseMemberFlags, singleMemberFlags, withBench } from "../../support/tools.ts";
 
-const RELEASE = ["--experimental-flotilla-release", "3.5"];
+const RELEASE = ["--etcd-release", "3.5"];
 
 newerEtcdTest(
   "in a mixed cluster with etcd 3.5, every call works through every member, whichever one leads",

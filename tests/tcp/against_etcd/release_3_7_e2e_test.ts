@@ -16,7 +16,7 @@ import { frameOf } from "#workers/deno/grpc/grpc_wire.ts";
 import { eventually, freePorts, withClient } from "#workers/tools/local_members/member_process.ts";
 import { singleMemberFlags, withBench } from "../../support/tools.ts";
 
-const RELEASE = "--experimental-flotilla-release";
+const RELEASE = "--etcd-release";
 
 Deno.test("the chunks of RangeStream merge to the answer of Range, and only the last has a header", async () => {
   await withBench(async (bench) => {

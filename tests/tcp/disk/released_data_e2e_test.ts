@@ -23,7 +23,7 @@ const SAMPLES = [
   {
     folder: "3.5",
     release: "3.5",
-    oldFlags: ["--experimental-flotilla-release=3.5"],
+    oldFlags: ["--etcd-release=3.5"],
     hash: 1928686102,
     lease: "8256217579743483400",
   },

@@ -19,7 +19,7 @@ for (const program of ["Flotilla", "etcd"]) {
         const ports = freePorts(1)[0]!, flags = singleMemberFlags(bench, "solo", ports);
         const member = program === "etcd"
           ? bench.run(REFERENCE_ETCD, flags)
-          : bench.member([...flags, "--experimental-flotilla-release", "3.5"]);
+          : bench.member([...flags, "--etcd-release", "3.5"]);
         await member.printed(/serving client traffic/);
         const session = http2.connect(`http://127.0.0.1:${ports[0]}`).on("error", () => {});
         const open = (path: string, flag: number, message: Buffer, headers = {}) => {

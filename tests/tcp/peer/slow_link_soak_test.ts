@@ -13,7 +13,7 @@ const PLAN = {
 
 // The leader saves a snapshot every 10,000 entries, so several during the transfer.
 Deno.test("as release 3.7, a follower catches up with 100 MB from one snapshot, under steady writes", async () => {
-  const result = await catchUpOverSlowLink({ ...PLAN, flags: ["--experimental-flotilla-release", "3.7"] });
+  const result = await catchUpOverSlowLink({ ...PLAN, flags: ["--etcd-release", "3.7"] });
 
   assert.deepEqual(result, { snapshotCount: 1, caughtUp: true });
 });

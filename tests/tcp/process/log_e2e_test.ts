@@ -35,7 +35,7 @@ newerEtcdTest("JSON log lines have the messages and fields of etcd 3.5", async (
       );
       const member = name === "etcd"
         ? bench.run(newer("etcd"), flags)
-        : bench.member([...flags, "--experimental-flotilla-release", "3.5"]);
+        : bench.member([...flags, "--etcd-release", "3.5"]);
       // etcd prints these in any order.
       for (const line of [/enabled capabilities/, /serving client traffic/, /ready to serve client/]) {
         await member.printed(line);

@@ -147,7 +147,7 @@ Deno.test("a difference between the configuration file and the command line is r
 Deno.test("a configuration file of etcd 3.7 is followed, with its sections and its default compaction mode", () => {
   const file = parseConfigFile(
     "f.yml",
-    `experimental-flotilla-release: "3.7"
+    `etcd-release: "3.7"
 auto-compaction-retention: "1"
 experimental-snapshot-catch-up-entries: 7
 max-learners: 3

@@ -100,7 +100,7 @@ Deno.test("a data directory remembers its release, and a joining member adopts i
       (await run()).output,
       /emulates etcd 3.4 in a cluster of version 3.5; .* --etcd-release 3.5/,
     );
-    await run("--experimental-flotilla-release=3.5");
+    await run("--etcd-release=3.5");
 
     await bench.member(flags).ready();
     await retryRequest(urlAt(first[0]), "/v3/cluster/member/add", {

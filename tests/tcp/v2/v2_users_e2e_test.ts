@@ -195,7 +195,7 @@ toolTest(["etcdctl"], "etcdctl's commands of the v2 API show and change the memb
 Deno.test("as release 3.5, the v2 API is served with --enable-v2 alone", async () => {
   await withBench(async (bench) => {
     const [plain, old] = freePorts(2) as [[number, number], [number, number]];
-    const release = ["--experimental-flotilla-release", "3.5"];
+    const release = ["--etcd-release", "3.5"];
     await bench.member([...singleMemberFlags(bench, "plain", plain), ...release]).ready();
     await bench.member([...singleMemberFlags(bench, "old", old), ...release, "--enable-v2"]).ready();
 

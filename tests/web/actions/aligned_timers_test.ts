@@ -1,4 +1,4 @@
-// "Align timers" makes the next election a tie, in a run that older releases refuse.
+// "Align timers" makes the next election a tie.
 
 import assert from "node:assert/strict";
 import type { ClusterAction } from "#core/cluster/actions/actions.ts";

@@ -11,7 +11,7 @@ export type Command =
   | InternalEntry
   | Exclude<EntryDetails, MemberChange>
   | { readonly kind: MemberChange["kind"]; readonly name: string }
-  /** Only its label is known: members of older releases and students' Rafts report no details. */
+  /** Only its label is known: students' Rafts report no details. */
   | { readonly kind: "label"; readonly label: string };
 
 export type NamedMembers = Parameters<typeof entryLabel>[0] & Pick<ClusterFrame, "former">;

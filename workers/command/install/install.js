@@ -11,7 +11,6 @@ import process from "node:process";
 import { externalDeno, findDeno, findOnPath } from "./find_deno.js";
 import { denoError, npmError } from "./install_errors.js";
 import { withInstallLock } from "./install_lock.js";
-import { hasLinkedLayout, removeLinkedLayout } from "./linked_layout.js";
 import {
   DENO_RECORD,
   denoRecord,
@@ -82,7 +81,6 @@ async function install(group) {
  */
 async function adoptDenoInstall() {
   if (existsSync(NPM_RECORD) || !existsSync(pathOf("node_modules/.deno"))) return false;
-  if (hasLinkedLayout()) return false;
   const deno = isDeno ? process.execPath : externalDeno();
   if (deno === null) return false;
   const { code } = await run(deno, ["install", "--cached-only"]);
@@ -95,7 +93,6 @@ async function adoptDenoInstall() {
 async function installWithDeno(deno) {
   announce("Flotilla's packages", isFirstInstall());
   for (const record of [NPM_RECORD, DENO_RECORD]) rmSync(record, { force: true });
-  if (hasLinkedLayout()) removeLinkedLayout();
   const { code, output } = await run(deno, ["install"]);
   if (code !== 0) throw denoError(output);
   writeFileSync(DENO_RECORD, denoRecord());
@@ -109,7 +106,7 @@ async function installWithNpm(group) {
   await tryRegistry();
   const wantsTools = group === "tests" || existsSync(TEST_TOOLS);
   const workspaces = wantsTools ? ["--workspaces", "--include-workspace-root"] : ["--workspaces=false"];
-  if (!isRecordedInstall() || hasLinkedLayout()) return await runNpm(["ci", ...workspaces]);
+  if (!isRecordedInstall()) return await runNpm(["ci", ...workspaces]);
   // An interrupted install can leave a package half unpacked, and npm would take it for a whole one.
   const doubtful = existsSync(NPM_RECORD) ? uninstalledPaths() : [];
   for (const path of [DENO_RECORD, ...doubtful]) rmSync(path, { recursive: true, force: true });

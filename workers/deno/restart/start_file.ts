@@ -2,8 +2,9 @@
 
 import { parsedJson } from "#core/base/json.ts";
 import { errorText, type Refusal, refusal } from "#core/base/refusal.ts";
+import { FORMER_RELEASE_FLAG } from "#core/etcd/flags/flag_reader.ts";
 import { closingFlagsIn } from "#core/etcd/join/closing_flags.ts";
-import { type FlagValues, withoutSecrets } from "#core/etcd/join/remembered.ts";
+import { type FlagValues, without, withoutSecrets } from "#core/etcd/join/remembered.ts";
 import { exists, syncFile } from "../disk/files.ts";
 
 /** Format 1 also holds flags from the environment, and lacks `needsSettings` and `closedBy`. */
@@ -60,7 +61,8 @@ export function parseStart(json: string): StartRecord | null {
   const created = Number.isSafeInteger(createdAtMs) && { createdAtMs };
   return {
     name,
-    flags: withoutSecrets(flags),
+    // The release that this flag chose is in the release file too.
+    flags: without(withoutSecrets(flags), [FORMER_RELEASE_FLAG]),
     needsSettings,
     closedBy,
     clientUrls,

@@ -160,7 +160,7 @@ export class Machine {
     if (removed !== undefined) return refusal(`flag provided but not defined: -${removed}`, "");
     // Pre-vote is off by default in etcd 3.4.
     const defaults = release !== "3.4"
-      ? [`--experimental-flotilla-release=${release}`]
+      ? [`--etcd-release=${release}`]
       : variables.has("ETCD_PRE_VOTE")
       ? []
       : ["--pre-vote=false"];

@@ -86,8 +86,7 @@ function viewOf(node: AttachedNode, attachment: Attachment): MemberView | null {
     durableIndex,
     timer,
     log,
-    // Only a snapshot lets a member drop the start of its log.
-    snapshotIndex: report.snapshotIndex ?? firstIndex - 1,
+    snapshotIndex: report.snapshotIndex,
     ...(report.setupIndex !== undefined && { setupIndex: report.setupIndex }),
     votes: votes.map(({ voter, granted }) => ({ voter: voter as MemberId, granted })),
     progress: heard.map(({ peer, ticksAgo }) => ({
