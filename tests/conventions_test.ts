@@ -10,6 +10,9 @@ import { ALL_FILES, SOURCES } from "./support/source_files.ts";
 const FORBIDDEN_IN_CORE =
   /\b(Math\.random|Date\.now|new Date(?!\([^()]+\)\.to(?:JSON|UTCString)\b)|performance\.|setTimeout|setInterval|queueMicrotask|Promise|async |await |indexedDB|BroadcastChannel|Deno\.|window\.|document\.|console\.|TextEncoder|TextDecoder|process\.|globalThis|crypto\.|structuredClone|atob\(|btoa\(|navigator\.|localStorage|new (?:Worker|URL|Blob|Request|Response|AbortController|MessageChannel|EventTarget)\b|requestAnimationFrame|import\.meta)/;
 
+/** The one file that wraps TextEncoder and TextDecoder, which every runtime has. */
+const UTF8_CODEC = "core/base/bytes.ts";
+
 const PAGE_FILES = SOURCES.filter(({ path }) => /^(extras\/\w+\/)?web\//.test(path));
 
 const matching = (files: typeof SOURCES, pattern: RegExp) =>
@@ -20,7 +23,9 @@ Deno.test("core, and each extra's core, uses no clock, no random numbers, no pro
 
   const violations = files.flatMap(({ path, text }) =>
     text.replace(/\/\*[\s\S]*?\*\//g, "").replace(/\/\/.*$/gm, "").replace(/`[^`]*`|"[^"\n]*"/g, '""')
-      .split("\n").filter((line) => FORBIDDEN_IN_CORE.test(line)).map((line) => `${path}: ${line.trim()}`)
+      .split("\n").filter((line) =>
+        FORBIDDEN_IN_CORE.test(path === UTF8_CODEC ? line.replace(/Text(En|De)coder/g, "") : line)
+      ).map((line) => `${path}: ${line.trim()}`)
   );
 
   assert.deepEqual(violations, []);

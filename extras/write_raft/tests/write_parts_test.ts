@@ -24,14 +24,15 @@ function utf16(text: string, isLittle: boolean, mark: boolean): Uint8Array {
 Deno.test("a file of code opens in the encodings and with the line ends that editors write", () => {
   // "// 我的票" as Windows in China saves it.
   const gbk = Uint8Array.of(0x2f, 0x2f, 0x20, 0xce, 0xd2, 0xb5, 0xc4, 0xc6, 0xb1);
-  const plain = CODE.replace("投票 ", "");
   const files: Readonly<Record<string, readonly [Uint8Array, string]>> = {
     "UTF-8": [utf8(CODE), CODE],
     "UTF-8 with a mark": [utf8(`\uFEFF${CODE}`), CODE],
     "UTF-16, little end first": [utf16(CODE, true, true), CODE],
     "UTF-16, big end first": [utf16(CODE, false, true), CODE],
-    "UTF-16 without a mark": [utf16(plain, true, false), plain],
-    GBK: [gbk, "// 我的票"],
+    "a comment in GBK": [
+      Uint8Array.of(...gbk, ...utf8(`\n${CODE}`)),
+      `${new TextDecoder().decode(gbk)}\n${CODE}`,
+    ],
     "line ends of Windows": [utf8(CODE.replaceAll("\n", "\r\n")), CODE],
     "line ends of old Macs": [utf8(CODE.replaceAll("\n", "\r")), CODE],
   };
@@ -45,6 +46,7 @@ Deno.test("rejects binary and oversized files", () => {
   const picture = Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0, 0, 0, 13);
 
   assert.deepEqual(readCode(picture), { kind: "noText" });
+  assert.deepEqual(readCode(utf16(CODE, true, false)), { kind: "noText" });
   assert.deepEqual(readCode(utf8(" ".repeat(CODE_LENGTH_MAX + 1))), { kind: "tooLong" });
 });
 

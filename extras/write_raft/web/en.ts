@@ -56,7 +56,8 @@ export const writeEn = {
   linkBroken:
     "The code in this link is incomplete. Ask the sender to share it again. Your own code is unchanged.",
   linkNewer: "This link was made by a newer version of Flotilla. Reload the page, then open it again.",
-  noText: (name: string) => `${name} is not a text file. Your code is unchanged.`,
+  noText: (name: string) =>
+    `${name} is not text in UTF-8. If it is code, save it as UTF-8. Your code is unchanged.`,
   tooLong: (name: string) => `${name} is longer than any answer. Your code is unchanged.`,
 
   gets: "What the function gets",

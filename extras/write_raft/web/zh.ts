@@ -51,7 +51,7 @@ export const writeZh: WriteStrings = {
   mine: "回到我的代码",
   linkBroken: "链接里的代码不完整，请对方再发一次。你自己的代码没有变。",
   linkNewer: "这个链接来自更新版本的 Flotilla。请刷新页面，再打开它。",
-  noText: (name) => `${name} 不是文本文件。你的代码没有变。`,
+  noText: (name) => `${name} 不是 UTF-8 文本。如果它是代码，请另存为 UTF-8。你的代码没有变。`,
   tooLong: (name) => `${name} 太长了，不会是答案。你的代码没有变。`,
 
   gets: "函数收到什么",

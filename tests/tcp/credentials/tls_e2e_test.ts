@@ -365,7 +365,7 @@ toolTest(
 
       assert.match(
         await refusal("--cert-file", `${bench.root}/none`, "--key-file", one.key),
-        /error: cannot use .*none \(--cert-file\): .*; name a file in PEM or DER form/,
+        /error: cannot use .*none \(--cert-file\): .*; name a file in PEM form/,
       );
       assert.match(await refusal("--cert-file", one.cert), /KeyFile and CertFile must both be present/);
       assert.match(

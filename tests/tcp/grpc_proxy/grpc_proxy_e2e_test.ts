@@ -249,7 +249,7 @@ toolTest(
       );
       assert.match(
         invalid.output,
-        /^error: cannot use \/nowhere \(--cacert\): .*; name a file in PEM or DER form/,
+        /^error: cannot use \/nowhere \(--cacert\): .*; name a file in PEM form/,
       );
     });
   },

@@ -5,7 +5,6 @@ import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { parseConfigValues } from "#core/etcd/flags/flags.ts";
 import { parseConfigFile } from "#workers/deno/start/config_file.ts";
-import { decodeText } from "#workers/deno/process/text_file.ts";
 import { etcdctl, etcdctlTest } from "../../support/etcdctl.ts";
 import { eventually, freePorts, taskArguments } from "#workers/tools/local_members/member_process.ts";
 import { baseMemberFlags, singleMemberFlags, withBench } from "../../support/tools.ts";
@@ -87,40 +86,6 @@ Deno.test("a file that is not a configuration is refused with the line, and a wr
     const none = await bench.member(["--config-file", `${bench.root}/none`]).ended;
     assert.match(none.output, /^error: cannot read --config-file .*none: .*; name a YAML file/);
   });
-});
-
-Deno.test("text files are read in the encodings of editors and shells, and a legacy code page is rejected with the line", () => {
-  const text = "# 配置\nname: 节点1\n";
-  const utf16 = (isLittle: boolean) =>
-    Uint8Array.from([...text].flatMap((character) => {
-      const code = character.charCodeAt(0), bytes = [code & 0xff, code >> 8];
-      return isLittle ? bytes : bytes.reverse();
-    }));
-  const utf8 = new TextEncoder().encode(text);
-  const plain = new TextEncoder().encode("name: a\nproxy: off\n");
-  const wide = Uint8Array.from([...plain].flatMap((byte) => [byte, 0]));
-  const read = (bytes: Uint8Array) => {
-    const file = decodeText("f", bytes);
-    return file.kind === "text" ? file.text : `${file.message}; ${file.remedy}`;
-  };
-
-  for (
-    const [mark, bytes] of [[[0xef, 0xbb, 0xbf], utf8], [[0xff, 0xfe], utf16(true)], [
-      [0xfe, 0xff],
-      utf16(false),
-    ]] as const
-  ) {
-    assert.equal(read(Uint8Array.from([...mark, ...bytes])), text);
-  }
-  assert.equal(read(utf8), text);
-  assert.equal(read(new TextEncoder().encode("a: 1\rb: 2\r\nc: 3\n")), "a: 1\nb: 2\nc: 3\n");
-  assert.equal(read(wide), "name: a\nproxy: off\n");
-  // "name: é" in Windows-1252, and the same letter in a comment.
-  const [name, comment] = ["a: b\nname: ", "a: b # "].map((
-    start,
-  ) => [...new TextEncoder().encode(start), 0xe9]);
-  assert.match(read(Uint8Array.from(name!)), /^f:2: "name: .*" is not text in UTF-8; save the file with/);
-  assert.match(read(Uint8Array.from(comment!)), /^a: b # /);
 });
 
 Deno.test("a difference between the configuration file and the command line is reported", () => {

@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { parseCommandLine } from "#core/etcd/flags/flags.ts";
 import { parseConfigFile } from "#workers/deno/start/config_file.ts";
-import { parseProcfile } from "#workers/tools/local_cluster/procfile.ts";
 
 function outcomeOf(text: string): string {
   const read = parseConfigFile("f.yml", text);
@@ -49,8 +48,4 @@ Deno.test("a variable that is a flag's but for an invisible character refuses th
   const { errors } = parseCommandLine([], new Map([["ETCD_CLIENT_CERT_AUTH\u200b", "true"]]));
 
   assert.match(errors.join(), /ETCD_CLIENT_CERT_AUTH.*zero-width space/);
-});
-
-Deno.test("a NUL byte in a Procfile is named with its line", () => {
-  assert.equal(parseProcfile("P", "a: etcd\nb: echo\0\n").message, "P:2: the line has a NUL byte");
 });

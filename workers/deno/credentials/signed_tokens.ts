@@ -5,6 +5,7 @@ import { Buffer } from "node:buffer";
 import { createPrivateKey, createPublicKey, type KeyObject, X509Certificate } from "node:crypto";
 // Imported only when signed tokens are used.
 import type jsonwebtoken from "jsonwebtoken";
+import { fileText } from "#core/base/file_text.ts";
 import type { EtcdError } from "#core/base/etcd_error.ts";
 import type { Credentials } from "#core/member/auth/requests.ts";
 import type { AuthToken, SignMethod } from "#core/etcd/flags/auth_token_flag.ts";
@@ -98,7 +99,7 @@ function readKeys({ signMethod, publicKeyFile, privateKeyFile }: JwtFlag): Keys 
     const privateKey = path === "" ? null : createPrivateKey(readPem(path, "key"));
     if (publicKeyFile === "") return { publicKey: createPublicKey(privateKey!), privateKey };
     path = publicKeyFile;
-    return { publicKey: publicKeyIn(new TextDecoder().decode(readLimited(path, PEM_FILE))), privateKey };
+    return { publicKey: publicKeyIn(fileText(readLimited(path, PEM_FILE))), privateKey };
   } catch (error) {
     return refusal(
       `cannot read ${path} (--auth-token): ${(error as Error).message}`,

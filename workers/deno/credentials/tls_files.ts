@@ -168,7 +168,7 @@ export function readFile(path: string, kind: PemKind): Buffer | string {
 }
 
 export function refusalOfFile(path: string, flag: string, why: string): Refusal {
-  return refusal(`cannot use ${path} (--${flag}): ${why}`, "name a file in PEM or DER form");
+  return refusal(`cannot use ${path} (--${flag}): ${why}`, "name a file in PEM form");
 }
 
 /** The common name of the other side's verified certificate. */

@@ -2,6 +2,7 @@
 // first bytes are looked at before the rest.
 
 import { Buffer } from "node:buffer";
+import { fileText } from "#core/base/file_text.ts";
 
 export const MIB = 1 << 20;
 
@@ -63,7 +64,6 @@ function fill(
   return buffer.subarray(0, length);
 }
 
-/** For JSON, in any encoding that `decodeText` reads. */
 export function startsLikeJson(start: Uint8Array): boolean {
-  return /^[\s\0\ufffd]*[{[]/.test(new TextDecoder().decode(start.subarray(0, 1_000)));
+  return /^\s*[{[]/.test(fileText(start.subarray(0, 1_000)));
 }

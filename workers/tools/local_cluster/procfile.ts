@@ -27,9 +27,6 @@ export function parseProcfile(path: string, text: string): Procfile | Refusal {
   for (const [at, raw] of text.split(/\r?\n/).entries()) {
     const line = at + 1, content = raw.trim();
     if (content === "" || content.startsWith("#")) continue;
-    if (content.includes("\0")) {
-      return refusal(`${path}:${line}: the line has a NUL byte`, "remove it, or save the file as UTF-8");
-    }
     const process = procfileProcess(content);
     if (process === null) {
       return refusal(

@@ -1,6 +1,7 @@
 // Replays a saved run or a link up to its saved moment, and checks its hash there. A run without such a
 // moment is played until an invariant is violated.
 
+import { fileText } from "#core/base/file_text.ts";
 import { ask } from "#core/teaching/what_if/ask.ts";
 import { type NamedQuestion, resolveQuestion } from "#core/teaching/what_if/named_question.ts";
 import { ANSWERS_EN } from "#core/teaching/what_if/sentences_en.ts";
@@ -35,7 +36,7 @@ export async function readRun(what: string): Promise<RunFile | string> {
   let reading: RunReading;
   try {
     reading = query === undefined
-      ? readRunText(new TextDecoder().decode(readLimited(what, RUN_FILE)))
+      ? readRunText(fileText(readLimited(what, RUN_FILE)))
       : await readRunQuery(new URLSearchParams(query));
   } catch (error) {
     return `cannot be read: ${(error as Error).message}`;

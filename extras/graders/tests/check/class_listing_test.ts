@@ -61,7 +61,7 @@ Deno.test("a truncated archive is refused instead of losing its last students", 
   await assert.rejects(listArchive(archive.subarray(0, 1024), 1e6), /end of this archive is missing/);
 });
 
-Deno.test("a zip's names are read in UTF-8 and in a Chinese code page, and a bomb is refused", async () => {
+Deno.test("a zip's name that is not UTF-8 is shown by its bytes, and a bomb is refused", async () => {
   const zip = Buffer.from(
     zipSync({ "José/raft.py": bytes, "ZZZZ/raft.py": bytes, "zeros": new Uint8Array(1e6) }),
   );
@@ -69,11 +69,34 @@ Deno.test("a zip's names are read in UTF-8 and in a Chinese code page, and a bom
 
   const entries = await listArchive(zip, 2e6);
 
-  assert.deepEqual(entries.map(({ name }) => name), ["José/raft.py", "张三/raft.py", "zeros"]);
+  assert.deepEqual(entries.map(({ name }) => name), ["José/raft.py", "%D5%C5%C8%FD/raft.py", "zeros"]);
   assert.deepEqual(await entries[1]!.read(), bytes);
   await assert.rejects(listArchive(zip, 1e5), /expands to more than/);
   await assert.rejects(listArchive(gzipSync(new Uint8Array(1e6)), 1e5), /expands to more than/);
   await assert.rejects(listArchive(zip.subarray(0, -30), 2e6), /incomplete/);
+});
+
+Deno.test("students whose names are in a code page stay apart, and their code is read", async () => {
+  const root = Deno.makeTempDirSync();
+  const zip = Buffer.from(
+    zipSync({ "AAAA/raft.py": bytes, "AAAA/a.js": bytes, "BBBB/raft.py": bytes, "BBBB/a.js": bytes }),
+  );
+  // 张三 and 李四 in GBK.
+  for (const [name, gbk] of Object.entries({ AAAA: "d5c5c8fd", BBBB: "c0eecbc4" })) {
+    for (let at; (at = zip.indexOf(name)) >= 0;) zip.write(gbk, at, "hex");
+  }
+  Deno.writeFileSync(`${root}/class.zip`, zip);
+
+  const [projects, answers] = [
+    await readClass(`${root}/class.zip`),
+    await readSubmissions([`${root}/class.zip`]),
+  ];
+
+  for (const { submissions } of [projects, answers]) {
+    assert.deepEqual(submissions.map(({ student }) => student).sort(), ["%C0%EE%CB%C4", "%D5%C5%C8%FD"]);
+  }
+  assert.deepEqual(answers.submissions.map(({ error }) => error), [null, null]);
+  Deno.removeSync(root, { recursive: true });
 });
 
 Deno.test("a zero that may be the grader's fault has a reason for review", async () => {

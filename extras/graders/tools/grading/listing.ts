@@ -1,5 +1,6 @@
 // Lists a class's folder or archive, with every entry that could stand for a student.
 
+import { existsSync } from "node:fs";
 import { entriesInArchive, type Entry, unreadEntry } from "./archive.ts";
 import { MIB, readLimited } from "#workers/deno/process/read_limited.ts";
 
@@ -35,7 +36,10 @@ export function listFolder(folder: string): readonly Entry[] {
           read: () => readSubmitted(`${folder}/${name}`),
         });
       } else if (!entry.isDirectory) entries.push(unreadEntry(name, "link"));
-      else {
+      else if (entry.name.includes("\ufffd") && !existsSync(`${folder}/${name}`)) {
+        // Deno cannot open such a folder.
+        throw new Error(`the name of ${folder}/${name} is not UTF-8; rename it, or give the archive itself`);
+      } else {
         entries.push(unreadEntry(name, "folder"));
         walk(`${name}/`);
       }

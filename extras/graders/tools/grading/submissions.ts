@@ -69,7 +69,7 @@ async function readSubmission(student: string, { file, read }: Found): Promise<S
   if (reading.kind === "code") return { student, file, source: reading.code, error: null };
   const error = reading.kind === "tooLong"
     ? `it is longer than ${CODE_LENGTH_MAX} characters`
-    : "it is not a text file";
+    : "it is not a text file in UTF-8";
   return { student, file, source: null, error };
 }
 
