@@ -10,11 +10,11 @@ const JOBS =
   "core workers/share workers/browser/deadline workers/browser/reasons workers/browser/polyfills comlink";
 const TOOLS =
   "core workers/tools workers/routes workers/command workers/deno workers/jobs workers/share workers/bundle/entry_url " +
-  "node: @bufbuild/protobuf comlink yaml";
+  "node: @bufbuild/protobuf comlink string-width yaml";
 
 /** What each folder may import besides itself, by the beginnings of paths. The first row that fits counts. */
 const MAY_IMPORT: Readonly<Record<string, string>> = {
-  "core/base": "nanotar",
+  "core/base": "nanotar @exodus/bytes",
   "core/member/raft": "core/base",
   "core/member/kv": "core/base sorted-btree",
   "core/member": `core/base ${WIRE}`,
@@ -23,10 +23,10 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   "core/teaching": `core ${WIRE}`,
   "lessons": "core node:",
   "workers/browser": "core comlink idb",
-  "workers/share": "core",
+  "workers/share": "core @bufbuild/protobuf",
   "workers/jobs": JOBS,
   "workers/routes": "node:",
-  "workers/bundle": "workers/command/commands workers/command/stamps node: rolldown",
+  "workers/bundle": "workers/command/commands workers/command/stamps node: rolldown @jridgewell/",
   "workers/command/extras.js": "extras/*/extra.js",
   "workers/build": "core/base bin workers/command workers/bundle workers/tools/cli node: vite",
   "workers/command": "core/base bin workers/routes node:",
@@ -35,9 +35,9 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
     "@bufbuild/protobuf @peculiar/x509 reflect-metadata bcryptjs comlink jsonwebtoken ws yaml",
   "workers/tools": TOOLS,
   "web/extras.ts": "core/base extras/*/extra.js",
-  "web": `${PAGE} minisearch stemmer`,
+  "web": `${PAGE} @bufbuild/protobuf minisearch stemmer`,
   "extras/*/extra.js": "",
-  "extras/*/core": `core extras/*/core ${WIRE} @gabrielbryk/jq-ts unbash yaml`,
+  "extras/*/core": `core extras/*/core ${WIRE} @gabrielbryk/jq-ts diff unbash yaml`,
   "extras/*/content": "extras/*/core workers/command/project node:",
   "extras/*/jobs": `${JOBS} workers/jobs extras/*/core extras/*/jobs acorn quickjs-emscripten-core @jitl/`,
   // Only the type of a screen.

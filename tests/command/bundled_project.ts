@@ -19,7 +19,15 @@ export class BundledProject {
   readonly root = Deno.realPathSync(Deno.makeTempDirSync({ prefix: "flotilla bundle " }));
 
   constructor() {
-    for (const path of ["workers/bundle", "workers/command", "package.json", "tsconfig.json"]) {
+    for (
+      const path of [
+        "workers/bundle",
+        "workers/command",
+        "core/base/edit_distance.js",
+        "package.json",
+        "tsconfig.json",
+      ]
+    ) {
       cpSync(pathOf(path), `${this.root}/${path}`, { recursive: true });
     }
     // Copies, because the bundler may load native code only from the project's own node_modules.

@@ -6,7 +6,7 @@ import { pathOf } from "#workers/command/project.js";
 import { LINUX, toolTest } from "../support/programs.ts";
 import { UserMachine } from "./user_machine.ts";
 
-const SOURCES = "bin package.json workers/build workers/command";
+const SOURCES = "bin core/base/edit_distance.js package.json workers/build workers/command";
 const NO_BUILD = "export async function build() {}";
 
 toolTest([LINUX, "npm"], "only the packed package.json lacks `prepare`", async (test) => {

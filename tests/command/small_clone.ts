@@ -48,6 +48,7 @@ export class SmallClone {
         "workers/build",
         "workers/bundle",
         "workers/command",
+        "core/base/edit_distance.js",
         "workers/routes",
       ]
     ) {

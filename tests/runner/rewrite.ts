@@ -1,7 +1,7 @@
 // `./flotilla test --rewrite`: runs the page tests so that they store their final texts, and sums up what changed.
 
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { diffLines } from "#core/base/diff_lines.ts";
+import { diffLines } from "#tests/support/diff_lines.ts";
 import { transcriptOf, TRANSCRIPTS_FOLDER, USUAL_TEXT_TEST } from "../support/transcript.ts";
 import { type Job, jobsOf } from "./jobs.ts";
 import { runAll } from "./pool.ts";

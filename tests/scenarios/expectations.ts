@@ -1,6 +1,6 @@
 // Compares what a scenario printed with what its file expects.
 
-import { diffLines } from "#core/base/diff_lines.ts";
+import { diffLines } from "#tests/support/diff_lines.ts";
 import { rewriteScenario } from "#core/teaching/lessons/parse.ts";
 import { type PlayedStep, playScenario } from "#core/teaching/lessons/play.ts";
 

@@ -1,8 +1,9 @@
 // Tests the text and JSON output of `flotilla sizing`.
 
+import stringWidth from "string-width";
 import assert from "node:assert/strict";
 import { stripVTControlCharacters } from "node:util";
-import { paintFor, terminalWidth } from "#workers/tools/cli/paint.ts";
+import { paintFor } from "#workers/tools/cli/paint.ts";
 import { parseCommand, UsageError } from "#workers/tools/cli/tool.ts";
 import { SIZING, sizing, withLocale } from "#workers/tools/sizing/main.ts";
 
@@ -118,7 +119,7 @@ Deno.test("a terminal gets the answers in 40 rows of 80 columns, and the rest wi
     const rows = onTerminal(line).split("\n");
 
     assert.ok(rows.length < 40, `${line}: ${rows.length} rows`);
-    assert.deepEqual(rows.filter((row) => terminalWidth(row) > 80), []);
+    assert.deepEqual(rows.filter((row) => stringWidth(row) > 80), []);
     assert.equal(rows.filter((row) => row.startsWith("──")).length, 3);
     assert.match(rows.at(-1)!, /--details/);
     assert.equal(onTerminal(`${line} --details`), printed(line));
@@ -136,7 +137,7 @@ Deno.test("the verdict is in view when the command ends, and is repeated only if
       const plain = stripVTControlCharacters(output).split("\n");
       const wrapped = plain.flatMap((
         row,
-      ) => [row, ...new Array(Math.ceil(terminalWidth(row) / (columns || 1e3) || 1) - 1)]);
+      ) => [row, ...new Array(Math.ceil(stringWidth(row) / (columns || 1e3) || 1) - 1)]);
       const inView = wrapped.slice(rows === 0 ? 0 : 1 - rows);
       assert.equal(
         inView.filter((row) => row?.startsWith(verdict)).length,

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { diffLines } from "#core/base/diff_lines.ts";
+import { diffLines } from "#tests/support/diff_lines.ts";
 import { withoutClockReadings } from "./clock_readings.ts";
 import { ROOT } from "./dom/bundle.ts";
 

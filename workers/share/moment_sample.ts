@@ -1,7 +1,7 @@
 // A serialized nine-member cluster that primes the compressor for links (see packed_bytes.ts), like a preset
 // dictionary. Existing links depend on these bytes, so never regenerate them.
 
-import { fromBase64Url } from "./base64url.ts";
+import { base64Decode } from "@bufbuild/protobuf/wire";
 import { unpackBytes } from "#core/cluster/timeline/saved_runs/packed_bytes.ts";
 
 // deno-fmt-ignore
@@ -24,5 +24,5 @@ nyPf60y8UIZicAIzUJ3DMHUR8OGoS0ksSfCtsXo7Tb8VtqFeF89eRjFvRvVr_7j9JiKeELvrketog4dz
 let sample: Uint8Array | null = null;
 
 export function momentSample(): Uint8Array {
-  return sample ??= unpackBytes(fromBase64Url(PACKED.replaceAll("\n", "")), new Uint8Array(), 2591)!;
+  return sample ??= unpackBytes(base64Decode(PACKED), new Uint8Array(), 2591)!;
 }

@@ -1,7 +1,7 @@
 // Runs one line of input: finds its program and executes it. "etcdctl" may be left out before one of its
 // commands.
 
-import { editDistance } from "../../base/nearest_word.ts";
+import { editDistance } from "../../base/edit_distance.js";
 import { type CtlCall, FORMATS } from "./call.ts";
 import {
   COMMANDS,
@@ -18,6 +18,9 @@ import { CtlFailure, type CtlRun, type CtlWorld, EXIT, print, printError } from 
 import { refuseUnsupported, unsupported } from "./unsupported.ts";
 import { commandUsage, groupUsage, rootUsage } from "./usage.ts";
 import { splitWords } from "./words.ts";
+
+/** Cobra, which suggests commands for etcdctl, counts two swapped letters as two edits. */
+const COBRA_SWAP_COST = 2;
 
 /** Exit code of a shell for an unknown program. */
 const NOT_FOUND = 127;
@@ -158,7 +161,7 @@ function* unknownCommand(words: readonly string[], world: CtlWorld): CtlRun {
   const commands = commandsOf(world), tops = topWords(commands);
   if (tops.includes(first)) return yield* printed(groupUsage(first, world));
   const near = [...new Set([...tops, "auth"])].filter((known) =>
-    editDistance(first.toLowerCase(), known) <= 2 || known.startsWith(first.toLowerCase())
+    editDistance(first.toLowerCase(), known, COBRA_SWAP_COST) <= 2 || known.startsWith(first.toLowerCase())
   );
   // Unlike etcdctl, a process also suggests "endpoint status" for "status".
   if (world.program) {

@@ -1,11 +1,13 @@
 // `flotilla incident NAME`: a broken cluster of real processes on this computer, for the user's own shell and
 // the real etcdctl. docs/extras/incidents.md tells how to hold a drill.
 
+import { fileText } from "#core/base/file_text.ts";
 import { nearestWord } from "#core/base/nearest_word.ts";
 import type { IncidentCase } from "../core/case.ts";
 import { readReportFile } from "../core/report/report_file.ts";
 import { caseSlugs, readCases } from "../content/cases.ts";
 import { pathOf } from "#workers/command/project.js";
+import { tableLines } from "#workers/tools/cli/columns.ts";
 import { paintFor } from "#workers/tools/cli/paint.ts";
 import { untilInterrupted } from "#workers/tools/cli/run_page.ts";
 import { DrillTerminal, pageWith, WORDS } from "./drill_terminal.ts";
@@ -123,7 +125,7 @@ function ownRestore(): string[] {
 }
 
 async function showReport(path: string, language: Language): Promise<number> {
-  const text = new TextDecoder().decode(readLimited(path, { what: "a drill report", bytesMax: 64 * MIB }));
+  const text = fileText(readLimited(path, { what: "a drill report", bytesMax: 64 * MIB }));
   const reading = readReportFile(text);
   if (reading.kind === "broken") return fail(`${path}: its field "${reading.part}" is missing or invalid`);
   if (reading.kind !== "report") return fail(`${path} is not a drill report`);
@@ -135,9 +137,7 @@ async function showReport(path: string, language: Language): Promise<number> {
 }
 
 function list(language: Language): string {
-  const cases = readCases();
-  const width = Math.max(...cases.map(({ slug }) => slug.length));
-  const rows = cases.map(({ slug, text }) => `  ${slug.padEnd(width)}  ${text[language].title}`);
+  const rows = tableLines(readCases().map(({ slug, text }) => [`  ${slug}`, text[language].title]));
   return [WORDS[language].incidents, ...rows, WORDS[language].begin].join("\n");
 }
 

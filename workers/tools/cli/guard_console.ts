@@ -2,9 +2,9 @@
 
 import { terminalText } from "#core/base/plain_text.ts";
 
-/** The styles that tools use themselves, on a terminal only: plain, bold, faint, and a bold colour. */
+/** The styles of paint.ts, on a terminal only: bold, faint and red, and their ends. */
 // deno-lint-ignore no-control-regex -- they begin with a control character
-const OWN_STYLE = /(\x1b\[(?:[012]|1;3\d)m)/;
+const OWN_STYLE = /(\x1b\[(?:1|2|22|31|39)m)/;
 
 export function guardConsole(): void {
   for (const [method, stream] of [["log", Deno.stdout], ["error", Deno.stderr]] as const) {

@@ -10,7 +10,7 @@ import { printBytes, printCount, rounded } from "#core/teaching/sizing/model/qua
 import { storageFlags, totalWritesPerSecond, type Workload } from "#core/teaching/sizing/model/workload.ts";
 import { startTemporaryCluster } from "../local_cluster/temporary_cluster.ts";
 import { descriptionJson } from "./json.ts";
-import { aligned } from "./report.ts";
+import { tableLines } from "../cli/columns.ts";
 import type { RunOptions } from "./verify_report.ts";
 import { WorkloadRun } from "./workload_run.ts";
 
@@ -107,7 +107,7 @@ function reportOf(
   const { historySeconds } = compactionCycle(workload);
   return [
     words.ran(run.version, printCount(result.writesPerSecond), time(run.seconds)),
-    ...aligned([
+    ...tableLines([
       words.head,
       line("liveBytes", size),
       line("peakBytes", size),

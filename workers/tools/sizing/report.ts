@@ -1,6 +1,7 @@
 // The three answers as text for a terminal.
 
-import { stripVTControlCharacters } from "node:util";
+import stringWidth from "string-width";
+import { tableLines } from "../cli/columns.ts";
 import { voterCountOf } from "#core/cluster/sites/placement.ts";
 import { printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";
 import { type Fact, secondsRange } from "#core/teaching/sizing/answers/answer.ts";
@@ -22,7 +23,7 @@ import { clientTable } from "#core/teaching/sizing/model/client_view.ts";
 import { type Description, usualCluster } from "#core/teaching/sizing/model/description.ts";
 import { isWorthShowing } from "#core/teaching/sizing/tolerance_table.ts";
 import { lossLabel, notesFor } from "#core/teaching/sizing/verdict.ts";
-import { type Paint, terminalWidth } from "../cli/paint.ts";
+import type { Paint } from "../cli/paint.ts";
 
 const LINE_WIDTH = 100;
 /** Many shells have a prompt of two lines. */
@@ -30,7 +31,7 @@ const PROMPT_ROWS = 2;
 
 export function sizesReport(text: AnswerStrings, paint: Paint): string {
   const { tolerance: { members, quorum, tolerated, quorumNote }, sizes } = text;
-  const [head, ...body] = aligned([
+  const [head, ...body] = tableLines([
     [members, quorum, tolerated, sizes.placement, sizes.downtime, sizes.verdict],
     ...sizeRows(usualCluster(), text).map((row) =>
       [row.size, row.quorum, row.tolerates, row.placement, row.downtime, row.verdict].map(String)
@@ -69,9 +70,7 @@ export function withVerdictInView(
   const { text, paint, columns, rows } = style;
   const lines = report.split("\n");
   const fromVerdict = lines.slice(lines.indexOf(headingOf(text.questions.survive, paint)));
-  const rowCounts = fromVerdict.map((line) =>
-    Math.ceil(terminalWidth(stripVTControlCharacters(line)) / columns) || 1
-  );
+  const rowCounts = fromVerdict.map((line) => Math.ceil(stringWidth(line) / columns) || 1);
   if (rowCounts.reduce((sum, count) => sum + count) + PROMPT_ROWS <= rows) return report;
   return [
     report,
@@ -101,7 +100,7 @@ export function descriptionReport(description: Description, text: AnswerStrings,
     ...[outageFact(description, text), suggestion].filter((one) => one !== null).map(fact),
     heading(text.questions.fast, speed),
     ...Object.values(speed.facts).map(fact),
-    aligned([text.speed.costHead, ...costs]),
+    tableLines([text.speed.costHead, ...costs]),
     heading(text.questions.fit, fit),
     ...Object.values(fit.facts).map(fact),
     [paint.faint(wrapped(fit.caveat))],
@@ -130,7 +129,7 @@ function summaryLines(description: Description, { text, columns }: Style): strin
   const { summary } = text;
   return [
     quorumLine(description, text),
-    ...aligned(
+    ...tableLines(
       summaryOf(description, text).map(({ part, lines, assumed }) => {
         const value = part === "roundTrips" ? `${printRoundTrips(placement, "all")} ms` : lines.join(", ");
         return [summary.parts[part], assumed ? `${value} (${summary.assumed[assumed]})` : value];
@@ -159,8 +158,8 @@ function lossTable(description: Description, { text, paint, columns }: Style): s
     ]),
   ];
   const withoutLast = (count: number) => {
-    const served = aligned(cells.map((row) => row.slice(0, row.length - count)));
-    return aligned([
+    const served = tableLines(cells.map((row) => row.slice(0, row.length - count)));
+    return tableLines([
       [words.loss, words.writes, served[0]!],
       ...rows.map(({ forcedRestart }, i) =>
         forcedRestart
@@ -170,7 +169,7 @@ function lossTable(description: Description, { text, paint, columns }: Style): s
     ]);
   };
   // Rather than wrap every row, a narrow terminal leaves the spare voters, and then the pause, to --details.
-  const fitting = [0, 1].map(withoutLast).find(([head]) => terminalWidth(head!) <= columns);
+  const fitting = [0, 1].map(withoutLast).find(([head]) => stringWidth(head!) <= columns);
   const [head, ...body] = fitting ?? withoutLast(2);
   return [paint.faint(head!), ...body.map((line, i) => rows[i]!.writes ? line : paint.strong(line))];
 }
@@ -187,18 +186,11 @@ function lossNotes(description: Description, { text, paint }: Style): string[] {
   ];
 }
 
-export function aligned(rows: readonly (readonly string[])[]): string[] {
-  const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => terminalWidth(row[column]!))));
-  return rows.map((row) =>
-    row.map((cell, i) => cell + " ".repeat(widths[i]! - terminalWidth(cell))).join("  ").trimEnd()
-  );
-}
-
 /** Lines break at spaces, but not in a command or after a number, and after Chinese punctuation. */
 function wrapped(text: string, columns = LINE_WIDTH): string {
   const lines = [""];
   for (const piece of text.match(/(?:`[^`]*`|\d |[^ ，。：；])*[ ，。：；]?/g)!) {
-    if (terminalWidth(lines.at(-1) + piece) > Math.min(columns, LINE_WIDTH)) lines.push("");
+    if (stringWidth(lines.at(-1) + piece) > Math.min(columns, LINE_WIDTH)) lines.push("");
     lines[lines.length - 1] += piece;
   }
   return lines.map((line) => line.trimEnd()).join("\n");

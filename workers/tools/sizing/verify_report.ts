@@ -1,5 +1,7 @@
 // Prints what `sizing --verify` measures beside what the table predicts, row by row.
 
+import stringWidth from "string-width";
+import { padded } from "../cli/columns.ts";
 import type { Language } from "#core/base/language.ts";
 import { secondsRange } from "#core/teaching/sizing/answers/answer.ts";
 import type { AnswerStrings } from "#core/teaching/sizing/answers/en.ts";
@@ -10,7 +12,6 @@ import { printMs } from "#core/teaching/sizing/model/quantities.ts";
 import { assumedFlags } from "#core/teaching/sizing/real_commands.ts";
 import { isWorthShowing } from "#core/teaching/sizing/tolerance_table.ts";
 import { lossLabel } from "#core/teaching/sizing/verdict.ts";
-import { terminalWidth } from "../cli/paint.ts";
 import { startTemporaryCluster } from "../local_cluster/temporary_cluster.ts";
 import { bySiteName, descriptionJson } from "./json.ts";
 import { type MeasuredRow, type Timing, Trial } from "./verify.ts";
@@ -65,7 +66,7 @@ export async function verify(
     json || isWorthShowing(loss, placement.sites.length)
   );
   const labels = rows.map(({ loss }) => lossLabel(loss, nameOf, text.tolerance));
-  const width = Math.max(...labels.map(terminalWidth));
+  const width = Math.max(...labels.map((label) => stringWidth(label)));
   const say = json ? console.error : console.log;
   const flags = assumedFlags(placement);
   say(`${words.begin(flags.join(" "))}\n`);
@@ -74,7 +75,7 @@ export async function verify(
   const results: MeasuredRow[] = [];
   for (const [index, row] of rows.entries()) {
     const result = await new Trial(cluster, description, row).measure({ triesEveryLeader: json });
-    const label = labels[index]! + " ".repeat(width - terminalWidth(labels[index]!));
+    const label = padded(labels[index]!, width);
     say(
       [
         `${results.push(result)}/${rows.length}`.padStart(5),

@@ -1,6 +1,8 @@
 // `check --class FOLDER`: builds and grades every submission, then writes a grade table and a page per
 // student.
 
+import stringWidth from "string-width";
+import { padded } from "#workers/tools/cli/columns.ts";
 import { join, relative } from "node:path";
 import { GRADE_FORMATS } from "../grading/grade_formats.ts";
 import type { Grade } from "../grading/grades.ts";
@@ -9,7 +11,6 @@ import type { ClassCommand } from "./command.ts";
 import { gradeSubmission, MissingTool, type ProgramGrade, ungraded } from "./grade_program.ts";
 import type { Isolation } from "./sandbox.ts";
 import { readClass, type Submission } from "./class_listing.ts";
-import { terminalWidth } from "#workers/tools/cli/paint.ts";
 import { printable } from "./printed.ts";
 import { classPage, studentPage } from "./report_page.ts";
 import { milestoneGrade } from "./milestone_grade.ts";
@@ -129,12 +130,12 @@ function fileNames(submissions: readonly Submission[]): readonly string[] {
 }
 
 function formatTable(grades: readonly Grade[], words: CheckWords): string {
-  const width = Math.max(...grades.map(({ student }) => terminalWidth(student)));
+  const width = Math.max(...grades.map(({ student }) => stringWidth(student)));
   return printable(
     grades.flatMap(({ student, points, pointsMax, remark, review, project }) => [
-      `${student}${" ".repeat(width - terminalWidth(student))}  ${
-        words.points(review === "ungraded" ? "?" : points, pointsMax)
-      }  ${review === undefined ? "" : `${words.reviews[review]}: `}${remark}`,
+      `${padded(student, width)}  ${words.points(review === "ungraded" ? "?" : points, pointsMax)}  ${
+        review === undefined ? "" : `${words.reviews[review]}: `
+      }${remark}`,
       ...(project === undefined ? [] : [`${" ".repeat(width + 10)}${project}`]),
     ]).join("\n"),
   );

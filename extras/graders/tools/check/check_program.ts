@@ -1,6 +1,7 @@
 // `check [-- COMMAND…]`: grades one program, and reports the milestones passed, the failure and the failing
 // run.
 
+import { padded } from "#workers/tools/cli/columns.ts";
 import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { MILESTONES } from "#extras/write_raft/core/whole_algorithm/milestones/mod.ts";
@@ -18,7 +19,7 @@ import {
 } from "./grade_program.ts";
 import { unpackArchives } from "./class_listing.ts";
 import { languages } from "./languages.ts";
-import { type Paint, paintFor, terminalWidth } from "#workers/tools/cli/paint.ts";
+import { type Paint, paintFor } from "#workers/tools/cli/paint.ts";
 import { programReport } from "./program_report.ts";
 import { ProgressTable } from "./progress_table.ts";
 import { studentPage } from "./report_page.ts";
@@ -126,7 +127,7 @@ function replayInstructions(
   { seeds, milestonesHeld }: ProgramGrade,
   { runFile, shown, paint }: { readonly runFile: string; readonly shown: string; readonly paint: Paint },
 ): string {
-  const label = (text: string) => paint.faint(text) + " ".repeat(17 - terminalWidth(text));
+  const label = (text: string) => padded(paint.faint(text), 17);
   const again = [
     ...["check", "--seed", String(seeds[0]), "--seeds", "1"],
     ...(milestonesHeld + 1 < MILESTONES.length ? ["--stage", String(milestonesHeld + 1)] : []),

@@ -1,12 +1,13 @@
 // Prints a progress bar per milestone. A terminal is redrawn in place; redirected output is written once at
 // the end.
 
+import stringWidth from "string-width";
 import type { GradeProgress } from "#extras/write_raft/core/whole_algorithm/grade_whole.ts";
 import { MILESTONES } from "#extras/write_raft/core/whole_algorithm/milestones/mod.ts";
 import type { CheckTask } from "./ask_protocol.ts";
 import type { GradingSettings } from "./command.ts";
 import type { ProgramGrade } from "./grade_program.ts";
-import { type Paint, terminalWidth } from "#workers/tools/cli/paint.ts";
+import type { Paint } from "#workers/tools/cli/paint.ts";
 import type { CheckWords } from "./words.ts";
 
 const WIDTH = 36;
@@ -75,4 +76,4 @@ export class ProgressTable {
   }
 }
 
-const gap = (text: string, width: number) => " ".repeat(Math.max(0, width - terminalWidth(text)));
+const gap = (text: string, width: number) => " ".repeat(Math.max(0, width - stringWidth(text)));

@@ -1,5 +1,6 @@
 // Formats grades for people, spreadsheets and course platforms, following each format's documentation.
 
+import { tableLines } from "#workers/tools/cli/columns.ts";
 import type { Grade, Item } from "./grades.ts";
 import { csvField } from "#core/base/plain_text.ts";
 
@@ -19,13 +20,12 @@ export const GRADE_FORMATS: Readonly<Record<string, Format>> = {
 
 /** A line for each student, and a last one for the class. */
 export function summaryOf(grades: readonly Grade[]): string {
-  const width = Math.max(...grades.map(({ student }) => student.length));
-  const lines = grades.map(({ student, items, points, pointsMax, review, remark }) => {
+  const lines = tableLines(grades.map(({ student, items, points, pointsMax, review, remark }) => {
     const open = items.filter((item) => item.points < item.pointsMax).map(({ name }) => name);
-    return `${student.padEnd(width)}  ${points} of ${pointsMax}${
-      open.length === 0 ? "" : `  not passed: ${open.join(", ")}`
-    }${review === undefined ? "" : `  Please review: ${remark}`}`;
-  });
+    const failed = open.length === 0 ? "" : `  not passed: ${open.join(", ")}`;
+    const note = review === undefined ? "" : `  Please review: ${remark}`;
+    return [student, `${points} of ${pointsMax}${failed}${note}`];
+  }));
   const done = grades.filter(({ points, pointsMax }) => points === pointsMax).length;
   return [...lines, `${done} of ${grades.length} passed everything`].join("\n");
 }

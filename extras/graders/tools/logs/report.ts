@@ -1,5 +1,6 @@
 // Formats the results of log analysis for a terminal.
 
+import { tableLines } from "#workers/tools/cli/columns.ts";
 import type { Contradiction } from "../../core/logs/contradictions.ts";
 import { linesOf } from "../../core/logs/crash_loss.ts";
 import type { Note } from "../../core/logs/note.ts";
@@ -7,7 +8,7 @@ import { PlayedLog } from "../../core/logs/played_log.ts";
 import type { LogSentences } from "../../core/logs/sentences.ts";
 import type { CheckedLog, CheckedRun } from "../../jobs/checked_log.ts";
 import { printable } from "../check/printed.ts";
-import { type Paint, terminalWidth } from "#workers/tools/cli/paint.ts";
+import type { Paint } from "#workers/tools/cli/paint.ts";
 
 export type WholeLog = Extract<CheckedLog, { readonly kind: "log" }>;
 
@@ -127,11 +128,7 @@ export function clusterLines(
         : entries.map(({ term }) => term).join(" "),
     ];
   });
-  const table = [[words.line(line), ...words.columns], ...rows];
-  const widths = table[0]!.map((_, column) => Math.max(...table.map((row) => terminalWidth(row[column]!))));
-  return table.map((row) =>
-    `  ${row.map((cell, at) => cell + " ".repeat(widths[at]! - terminalWidth(cell))).join("  ").trimEnd()}`
-  );
+  return tableLines([[words.line(line), ...words.columns], ...rows]).map((row) => `  ${row}`);
 }
 
 function sourceLine({ line, text }: Pick<Note, "line" | "text">, words: ReportWords): string {

@@ -1,7 +1,8 @@
 // Proposes corrections of a pasted member that keep what the author meant, and change only how it is written: a
 // typographic quote, a missing backslash, a misspelt flag.
 
-import { editDistance, nearestWord } from "#core/base/nearest_word.ts";
+import { editDistance } from "#core/base/edit_distance.js";
+import { nearestWord } from "#core/base/nearest_word.ts";
 import { FLAGS_BY_NAME } from "#core/etcd/flags/flag_table.ts";
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
 import type { CheckedMember } from "../check.ts";

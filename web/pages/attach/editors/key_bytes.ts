@@ -1,8 +1,8 @@
 // Converts between etcd's base64 and text that a reader can read and type.
 
+import { base64Encode } from "@bufbuild/protobuf/wire";
 import { beginning, bytesOfKeyText, keyText, valueText } from "#core/base/printed_key.ts";
 import { prefixEnd as prefixEndBytes } from "#core/member/kv/requests.ts";
-import { base64Of } from "#workers/share/base64url.ts";
 
 /** Formats a key as text. `encodeKey` reverses this unless the text was truncated. */
 export function shownKey(base64: string, lengthMax = 200): string {
@@ -15,12 +15,12 @@ export function shownValue(base64: string, lengthMax = 200): string {
 
 /** The key that is typed, in base64: \x01 is one byte of it. */
 export function encodeKey(text: string): string {
-  return base64Of(bytesOfKeyText(text));
+  return base64Encode(bytesOfKeyText(text));
 }
 
 /** The end of the range of all keys that start with `prefix`, as etcd counts; "\0" is the end of all keys. */
 export function prefixEnd(prefix: string): string {
-  return base64Of(prefixEndBytes(bytesOfKeyText(prefix)));
+  return base64Encode(prefixEndBytes(bytesOfKeyText(prefix)));
 }
 
 /** The key that a range over a prefix starts with; all keys start at "\0". */

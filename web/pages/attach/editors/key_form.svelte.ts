@@ -2,10 +2,10 @@
 // belongs to that key. It leaves the form together with the key, so that a put never writes another key's
 // value.
 
+import { base64Encode } from "@bufbuild/protobuf/wire";
 import { isPlainText } from "#core/base/printed_key.ts";
 import { bytesOf, encodeKey, shownKey, shownValue } from "./key_bytes.ts";
 import type { KeyRow } from "../connection/responses.ts";
-import { base64Of } from "#workers/share/base64url.ts";
 
 /** Longest value, in characters, that a form field receives. */
 export const VALUE_LENGTH_MAX = 100_000;
@@ -30,7 +30,7 @@ export class KeyForm {
   /** The value in base64; null when it is too long for the field. */
   get valueBytes(): string | null {
     if (this.isValueLeftOut) return null;
-    return this.#isBytes ? encodeKey(this.value) : base64Of(new TextEncoder().encode(this.value));
+    return this.#isBytes ? encodeKey(this.value) : base64Encode(new TextEncoder().encode(this.value));
   }
 
   /** An escaped byte (\x01) from a field in which it is read as one byte; null when there is none. */
