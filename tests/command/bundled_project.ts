@@ -31,7 +31,7 @@ export class BundledProject {
       cpSync(pathOf(path), `${this.root}/${path}`, { recursive: true });
     }
     // Copies, because the bundler may load native code only from the project's own node_modules.
-    for (const name of ["rolldown", "@rolldown"]) {
+    for (const name of ["rolldown", "@rolldown", "@jridgewell/sourcemap-codec"]) {
       cpSync(pathOf(`node_modules/${name}`), `${this.root}/node_modules/${name}`, { recursive: true });
     }
     this.write("deno.json", "{}");
