@@ -4,6 +4,7 @@
 
 import { singleLine } from "#core/base/plain_text.ts";
 import type { MemberConfig } from "#core/etcd/flags/flags.ts";
+import { isWildcardHost } from "#core/etcd/flags/urls.ts";
 import { closingFlagsIn, lackingFlags } from "#core/etcd/join/closing_flags.ts";
 import {
   addressFlagsIn,
@@ -109,9 +110,17 @@ export function recordOf(start: Start): Omit<StartRecord, "createdAtMs"> {
     closedBy: [...closingFlagsIn(settings), ...stillLacking],
     clientUrls: hasAmbientClientUrls ? [] : config.advertiseClientUrls,
     peerUrls: hasAmbientPeerUrls ? [] : config.advertisePeerUrls,
+    listensEverywhere: isTyped ? hasUnaskedWildcard(start) : earlier?.listensEverywhere ?? false,
     isRemoved: false,
     isStray: false,
   };
+}
+
+/** Whether the member listens on every network, although no setting says so. */
+function hasUnaskedWildcard(start: Start): boolean {
+  const { listenClientUrls, listenPeerUrls } = start.config, settings = settingsOf(start);
+  return Object.entries({ "listen-client-urls": listenClientUrls, "listen-peer-urls": listenPeerUrls })
+    .some(([flag, urls]) => !(flag in settings) && urls.some(({ host }) => isWildcardHost(host)));
 }
 
 /** Whether any of these settings comes from a variable or a configuration file. */

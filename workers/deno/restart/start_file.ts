@@ -7,8 +7,11 @@ import { closingFlagsIn } from "#core/etcd/join/closing_flags.ts";
 import { type FlagValues, without, withoutSecrets } from "#core/etcd/join/remembered.ts";
 import { exists, syncFile } from "../disk/files.ts";
 
-/** Format 1 also holds flags from the environment, and lacks `needsSettings` and `closedBy`. */
-const FORMAT = 2;
+/**
+ * Format 1 also holds flags from the environment, and lacks `needsSettings` and `closedBy`. Formats 1 and 2 lack
+ * `listensEverywhere`.
+ */
+const FORMAT = 3;
 const RECORD_BYTES_MAX = 256 * 1024;
 
 export interface StartRecord {
@@ -23,6 +26,8 @@ export interface StartRecord {
   /** Either list is empty if the environment or a configuration file gave it. */
   readonly clientUrls: readonly string[];
   readonly peerUrls: readonly string[];
+  /** It listened on every network. It matters only for a member with a name, which always did before format 3. */
+  readonly listensEverywhere: boolean;
   /** It has learnt of its removal, so it cannot be resumed. */
   readonly isRemoved: boolean;
   /** Its latest diagnosis found that its cluster had taken the address of an older one. */
@@ -49,7 +54,7 @@ export function readStart(dataDir: string): StartRecord | Refusal | null {
 export function parseStart(json: string): StartRecord | null {
   const stored = Object(parsedJson(json));
   const { format, name, flags, clientUrls, peerUrls, isRemoved, isStray, createdAtMs } = stored;
-  if (format !== 1 && format !== FORMAT) return null;
+  if (![1, 2, FORMAT].includes(format)) return null;
   if (typeof flags !== "object" || flags === null || Array.isArray(flags)) return null;
   if (!areTexts(Object.values(flags))) return null;
   const { needsSettings, closedBy } = format === 1
@@ -57,7 +62,10 @@ export function parseStart(json: string): StartRecord | null {
     : stored;
   if (![clientUrls, peerUrls, closedBy].every(areTexts)) return null;
   if (typeof name !== "string" && (name !== null || format === 1)) return null;
-  if ([needsSettings, isRemoved, isStray].some((one) => typeof one !== "boolean")) return null;
+  const listensEverywhere = format < 3 || stored.listensEverywhere;
+  if ([needsSettings, listensEverywhere, isRemoved, isStray].some((one) => typeof one !== "boolean")) {
+    return null;
+  }
   const created = Number.isSafeInteger(createdAtMs) && { createdAtMs };
   return {
     name,
@@ -67,6 +75,7 @@ export function parseStart(json: string): StartRecord | null {
     closedBy,
     clientUrls,
     peerUrls,
+    listensEverywhere,
     isRemoved,
     isStray,
     ...created,
