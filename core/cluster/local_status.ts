@@ -42,6 +42,8 @@ export interface LocalStatus extends ProcessStatus {
   readonly isByHand?: boolean;
   /** The client URLs that the user gave to `cluster view`. */
   readonly endpoints?: readonly string[];
+  /** For the live view of real etcd: by each client URL, the URL at which the runner answers for that member. */
+  readonly bridges?: Readonly<Record<string, string>>;
 }
 
 export type LocalCommand =

@@ -11,7 +11,9 @@ import { startTemporaryCluster } from "#workers/tools/local_cluster/temporary_cl
 import { eventually } from "#workers/tools/local_members/member_process.ts";
 import { browserTest } from "../support/browser.ts";
 import { enableAuth, ROOT_LOGIN, writes } from "./terminal.ts";
-import { untilWhole } from "../attach/attach_steps.ts";
+import { findProgram } from "../support/programs.ts";
+import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
+import { row, untilWhole } from "../attach/attach_steps.ts";
 import { accountOf, headlineOf, openTab } from "../support/page_parts.ts";
 import { expect } from "../support/shown.ts";
 
@@ -21,12 +23,15 @@ function liveViewTest(
   name: string,
   placement: Placement,
   run: (page: Page, operator: ClusterOperator) => Promise<void>,
+  etcd: string | null = null,
 ): void {
   browserTest(name, "blank", async ({ page, url, complaints }) => {
     const flags = [`--cors=${new URL(url).origin}`, "--etcd-release=3.5", "--pre-vote"];
-    await using cluster = await startTemporaryCluster(placement, { flags });
+    await using cluster = await startTemporaryCluster(placement, etcd ? { etcd } : { flags });
     const operator = new ClusterOperator(cluster);
-    const control = new PageControl(operator, () => Promise.resolve({ url, close: () => {} }));
+    const control = new PageControl(operator, () => Promise.resolve({ url, close: () => {} }), {
+      runsEtcd: etcd !== null,
+    });
     try {
       await page.goto(control.url);
       await page.locator("[data-role=leader]").first().waitFor();
@@ -125,3 +130,38 @@ liveViewTest(
     );
   },
 );
+
+if (findProgram("etcd") !== null) {
+  liveViewTest(
+    "the page follows real etcd members through the runner, while their own gateway is off",
+    placementOf([3]),
+    async (page, operator) => {
+      const { clientUrl } = operator.cluster.member("infra1");
+      assert.equal((await fetch(`${clientUrl}/v3/kv/range`, { method: "POST" })).status, 404);
+      await untilWhole(page, 3);
+      await openTab(page, "Keys and members");
+      const put = (value: string) =>
+        eventually(
+          "a put",
+          async () =>
+            (await callMember(clientUrl, "/v3/kv/put", { key: btoa("k"), value: btoa(value) })).header ??
+              null,
+        );
+      for (const value of ["first", "second"]) {
+        await put(value);
+        await row(page, "k").getByText(value).waitFor();
+      }
+
+      await page.getByRole("button", { name: "Members", exact: true }).click();
+      await page.getByRole("button", { name: "Add", exact: true }).click();
+      await untilWhole(page, 4);
+
+      await choose(page, "infra2", /^Crash/);
+      await page.getByText("3 responding, with none to spare").waitFor({ state: "attached" });
+      assert.doesNotMatch(await page.locator("body").innerText(), /CORS|is not etcd/);
+      await choose(page, "infra2", /^Restart/);
+      await untilWhole(page, 4);
+    },
+    findProgram("etcd"),
+  );
+}

@@ -7,7 +7,8 @@ import { Auth } from "#core/member/wire/gen/rpc_pb.ts";
 import { ApiClient } from "#workers/deno/client/api_client.ts";
 import { ClusterAdmin } from "#workers/deno/client/cluster_admin.ts";
 import { releaseTests } from "../support/etcd_releases.ts";
-import { etcdctl } from "../support/etcdctl.ts";
+import { etcdctl, tryEtcdctl } from "../support/etcdctl.ts";
+import { Authority } from "../tcp/credentials/certificates.ts";
 import { eventually, freePorts, MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { baseMemberFlags, type Bench, singleMemberFlags, toolTest, withBench } from "../support/tools.ts";
 
@@ -48,9 +49,10 @@ releaseTests(
       assert.equal(await listed(), before);
 
       const killed = observe("--yes");
-      await killed.printed(/5173\/#\/attach\?at=http/);
+      await killed.printed(/5173\/#\/attach\?at=http.*\n/);
+      const secret = /secret=(\w+)/.exec(killed.output)![1];
       await etcdctl(endpoints, "put", "seen", "7");
-      await waitForEntry(`http://127.0.0.1:${clientPort}/flotilla/trace`, "seen=7");
+      await waitForEntry(`http://127.0.0.1:${clientPort}/${secret}/flotilla/trace`, "seen=7");
       await eventually(
         "the learner's name",
         async () => / observer, .*, true\n/.test(await listed()) || null,
@@ -67,6 +69,68 @@ releaseTests(
       assert.doesNotMatch(output, / [WE] \| /);
       assert.equal(await listed(), before);
       assert.throws(() => Deno.statSync(folder), Deno.errors.NotFound);
+    });
+  },
+);
+
+toolTest(
+  ["etcd", "etcdctl", "openssl"],
+  "an observer is as closed as a cluster that demands certificates",
+  async () => {
+    await withBench(async (bench) => {
+      const [ports, [clientPort, peerPort]] = freePorts(2), hosted = "https://hosted.example";
+      const authority = await Authority.create(bench.root, "ca"), { cert, key } = await authority.sign("own");
+      const files = (prefix: string) =>
+        [`cert-file=${cert}`, `key-file=${key}`, `trusted-ca-file=${authority.file}`].map((one) =>
+          `--${prefix}${one}`
+        );
+      const secure = singleMemberFlags(bench, "m0", ports).map((flag) => flag.replace("http:", "https:"));
+      await bench.run("etcd", [...secure, ...files(""), ...files("peer-")]).printed(
+        /ready to serve client requests/,
+      );
+      const endpoint = `https://127.0.0.1:${ports[0]}`, own = `http://127.0.0.1:${clientPort}`;
+      const login = [`--cacert=${authority.file}`, `--cert=${cert}`, `--key=${key}`];
+      await etcdctl(endpoint, ...login, "put", "db", "private");
+      const observe = (scheme: string, peerFlags: string[]) =>
+        runObserver(bench, [
+          ...[
+            "--yes",
+            `--endpoints=${endpoint}`,
+            ...login,
+            `--data-dir=${bench.root}/observer`,
+            `--page=${hosted}/app`,
+          ],
+          ...[
+            `--listen-client-url=${own}`,
+            `--listen-peer-url=${scheme}://127.0.0.1:${peerPort}`,
+            ...peerFlags,
+          ],
+        ]);
+      assert.match((await observe("http", files("peer-")).ended).output, /the learner must too/);
+      assert.match(
+        (await observe("https", files("peer-").slice(0, 2)).ended).output,
+        /--peer-trusted-ca-file/,
+      );
+
+      const observer = observe("https", files("peer-"));
+
+      await observer.printed(/secret=\w+\n/);
+      const secret = /secret=(\w+)/.exec(observer.output)![1];
+      const body = JSON.stringify({ key: btoa("db"), serializable: true });
+      const read = (prefix: string, headers = {}) =>
+        fetch(`${own}${prefix}/v3/kv/range`, { method: "POST", body, headers });
+      await eventually("the key", async () => {
+        const response = await read(`/${secret}`, { origin: hosted });
+        assert.equal(response.headers.get("access-control-allow-origin"), hosted);
+        return (await response.text()).includes(btoa("private")) || null;
+      });
+      const others = [
+        read(""),
+        read(`/${"0".repeat(32)}`),
+        ...["flotilla/trace", "v2/keys", "metrics"].map((path) => fetch(`${own}/${path}`)),
+      ];
+      for (const response of await Promise.all(others)) assert(!response.ok, await response.text());
+      assert.match((await tryEtcdctl(own, "get", "db", "--consistency=s")).stderr, /ask the cluster instead/);
     });
   },
 );

@@ -90,8 +90,9 @@ export const FLAG_MEANINGS_ZH: Readonly<Record<string, string>> = {
   "--peer-trusted-ca-file": "用于验证 peer 证书的 CA。",
   "--peer-auto-tls": "成员之间用自签名证书启用 TLS。",
   "--peer-cert-allowed-cn": "peer 证书允许的通用名（CN），以逗号分隔。",
-  "--cors": "允许哪些来源的网页调用 HTTP API，以逗号分隔，* 表示全部。",
-  "--host-whitelist": "非 TLS 的 HTTP 请求允许的主机名，以逗号分隔。用于防范 DNS 重绑定。",
+  "--cors": "允许哪些来源的网页调用 HTTP API，以逗号分隔。local 表示 localhost 上任意端口的页面。",
+  "--host-whitelist":
+    "非 TLS 的 HTTP 请求允许的主机名，以逗号分隔。local 表示 IP 地址、私有名称和成员公布的名称。",
   "--tls-min-version": "接受的最低 TLS 版本：TLS1.2 或 TLS1.3。",
   "--tls-max-version": "接受的最高 TLS 版本：TLS1.2 或 TLS1.3。留空表示最新版本。",
   "--self-signed-cert-validity": "自签名证书的有效期，单位为年。",

@@ -46,6 +46,8 @@ export interface SpecialSettings {
   /** Serves the live trace unless a flag decides. */
   readonly tracesByDefault?: boolean;
   readonly reader?: Reader;
+  /** Only the client requests whose path begins with this are served. */
+  readonly secret?: string;
   /** Reads the flags again, with the defaults of a release that the data directory or the cluster implies. */
   readonly configFor?: (release: ReleaseName) => MemberConfig;
 }
@@ -99,7 +101,8 @@ async function startAsConfigured(
   const openPort = () => new ClientPort(secrets.clientTls, (...line) => log.warn("embed", ...line));
   const ports = { clientPort: openPort(), httpPort: openPort(), metricsPort: openPort() };
   const network = new PeerHttp(secrets.peerTls, special.entriesEveryMs, config.release);
-  network.limitHosts(config.hostWhitelist, config.advertisePeerUrls);
+  const firstPeerUrls = config.initialCluster.split(",").map((entry) => entry.slice(entry.indexOf("=") + 1));
+  network.limitHosts(config.hostWhitelist, [...config.advertisePeerUrls, ...firstPeerUrls]);
   const start: Start = { config, log, special, places, isFirst, network, ports, ...secrets };
 
   const opened = await openStored(start, content === "etcd");
@@ -232,6 +235,7 @@ async function runStored(
     isRestart,
     tracesByDefault: special.tracesByDefault ?? false,
     reader: special.reader,
+    secret: special.secret,
     ...ports,
     ...recovery,
   });

@@ -8,10 +8,11 @@ import type { Member } from "#core/member/member.ts";
 import type { MemberOptions } from "#core/member/options.ts";
 import type { FileDisk } from "./disk/file_disk.ts";
 import { GrpcCallCounts } from "./grpc/grpc_call_counts.ts";
-import { grpcHandler } from "./grpc/grpc_server.ts";
+import { grpcHandler, type UnaryMethod } from "./grpc/grpc_server.ts";
 import { HEALTH_METHODS, HEALTH_WATCH } from "./grpc/health_service.ts";
 import { withPages } from "./http2/pages.ts";
 import { ServerConnection } from "./http2/server_connection.ts";
+import { pagePolicy } from "./net/page_policy.ts";
 import type { Log } from "./process/log.ts";
 import type { PeerHttp } from "./peer/peer_http.ts";
 import type { SignedTokens } from "./credentials/signed_tokens.ts";
@@ -22,7 +23,7 @@ import { ApiHost } from "./api/api_host.ts";
 import type { ClientPort } from "./api/client_port.ts";
 import { FaultControl, type FindLagging } from "./api/fault_control.ts";
 import { etcdGrpcMethods, etcdGrpcStreams, withCommonName } from "./api/grpc_methods.ts";
-import { createHttpServer, createMetricsServer, type MonitoringParts } from "./http_server.ts";
+import { createHttpServer, createMetricsServer, type MonitoringParts, NEEDS_SECRET } from "./http_server.ts";
 import { JsonGateway } from "./api/json_gateway.ts";
 import { metricsPage } from "./api/metrics_text.ts";
 import { TraceStream } from "./api/trace_stream.ts";
@@ -47,8 +48,12 @@ export interface ServedMember extends ClientPorts {
   readonly disk: FileDisk;
   readonly options: MemberOptions;
   readonly member: Member;
+  /** Those of the member's recovery. */
+  readonly outputs: readonly Output[];
   /** Serves the live trace unless a flag decides. */
   readonly tracesByDefault: boolean;
+  /** If set, only requests whose path begins with it are served. */
+  readonly secret?: string | undefined;
 }
 
 export class MemberServices {
@@ -60,6 +65,8 @@ export class MemberServices {
   readonly #trace: TraceStream | null;
   readonly #faults: FaultControl;
   readonly #pages: MonitoringParts;
+  /** Whether this start has met an entry that only etcd can apply, such as a v2 write. */
+  #hasSkipped: boolean;
 
   constructor(
     parts: ServedMember,
@@ -83,7 +90,21 @@ export class MemberServices {
       hasPeersOfEtcd34: () => network.hasPeersOfEtcd34,
     });
     const { clusterId } = options;
-    this.#v2 = new V2Api({ clusterId, driver, member, api: this.#api, bcryptCost, namesUsers });
+    this.#hasSkipped = parts.outputs.some(isSkipped);
+    // After a restart, an etcd peer that is down is known only by its entries.
+    const mayHaveEtcdPeer = () =>
+      network.peerPrograms.some((program) =>
+        program === "etcd" || (program === "unknown" && this.#hasSkipped)
+      );
+    this.#v2 = new V2Api({
+      clusterId,
+      driver,
+      member,
+      api: this.#api,
+      bcryptCost,
+      namesUsers,
+      mayHaveEtcdPeer,
+    });
     this.#gateway = new JsonGateway({
       host: this.#api,
       isServed: config.jsonGateway,
@@ -128,7 +149,7 @@ export class MemberServices {
    * clients retry immediately (Kubernetes' API server does so a thousand times a second).
    */
   serveClients(): void {
-    const { config, clientPort, httpPort } = this.#parts;
+    const { config, clientPort, httpPort, secret } = this.#parts;
     const pages = this.#pages;
     const http = createHttpServer({
       ...pages,
@@ -136,11 +157,12 @@ export class MemberServices {
       v2: config.v2.isServed ? this.#v2 : null,
       trace: this.#trace,
       faults: this.#faults,
-      origins: config.corsOrigins,
-      hosts: config.hostWhitelist,
+      policy: pagePolicy(config, config.advertiseClientUrls),
+      secret,
     });
     const limits = { streamCountMax: config.maxConcurrentStreams, pings: config.recent.grpcPings };
-    const grpc = this.#grpc(), noCalls = grpcHandler({ methods: new Map(), messageBytesMax: 0 });
+    const noCalls = grpcHandler({ methods: new Map(), messageBytesMax: 0 });
+    const grpc = secret === undefined ? this.#grpc() : this.#refusingGrpc();
     const isGrpcAlone = config.recent.listenClientHttpUrls.length > 0;
     clientPort.serve({
       http2: (socket) => {
@@ -174,6 +196,19 @@ export class MemberServices {
     });
   }
 
+  /** A gRPC call has no path that could hold the secret. */
+  #refusingGrpc() {
+    const refuse: UnaryMethod = (_message, reply) => {
+      reply({ kind: "error", code: "permissionDenied", message: NEEDS_SECRET });
+      return null;
+    };
+    const paths = [...etcdGrpcMethods(this.#api).keys()];
+    return grpcHandler({
+      methods: new Map(paths.map((path) => [path, refuse])),
+      messageBytesMax: GRPC_OVERHEAD_BYTES,
+    });
+  }
+
   #logAddresses(): void {
     for (const { url, scheme } of this.#parts.config.listenClientUrls) {
       const address = url.replace(/^\w+:\/\//, "");
@@ -191,6 +226,7 @@ export class MemberServices {
   onStep(inputs: readonly Input[], outputs: readonly Output[]): void {
     this.#trace?.addStep(inputs, outputs);
     this.#faults.onStep();
+    this.#hasSkipped ||= outputs.some(isSkipped);
     try {
       this.#v2.onStep();
     } catch (error) {
@@ -214,4 +250,8 @@ export class MemberServices {
     this.#trace?.close();
     await Promise.all([clientPort, httpPort, metricsPort].map((port) => port.close()));
   }
+}
+
+function isSkipped({ kind }: Output): boolean {
+  return kind === "skipped";
 }

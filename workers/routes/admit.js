@@ -2,15 +2,17 @@
 // Checks a request against its listener's routes. It decodes the path once, before any check, and handlers
 // use that path. This is JavaScript because the launcher, which serves the page, runs under Node.
 
-import { isOwnHost } from "./own_host.js";
+import { hostAdvice, originAdvice } from "./advice.js";
+import { isListedOrigin, isOwnHost, LOCAL } from "./own_host.js";
 
 /**
  * Which `Host` a route takes. The check prevents DNS rebinding; with TLS, the certificate already does.
  * - `own`: see own_host.js
- * - `whitelisted`: those of --host-whitelist, which allows all by default, as in etcd (CVE-2018-5702)
- * - `peer`: the same, and any `own` one
+ * - `whitelisted`: those of --host-whitelist (CVE-2018-5702)
+ * - `monitor`: the same, but `local` admits all, since a scraper may use any name and learns no key
+ * - `peer`: those of --host-whitelist, and always those that `local` stands for
  *
- * @typedef {"any" | "own" | "whitelisted" | "peer"} Hosts
+ * @typedef {"any" | "own" | "whitelisted" | "monitor" | "peer"} Hosts
  */
 
 /**
@@ -33,8 +35,10 @@ import { isOwnHost } from "./own_host.js";
 /**
  * @typedef {object} Policy
  * @property {string} [listenHost] the address or name that the listener was told to listen on
- * @property {readonly string[]} [hosts] --host-whitelist; "*" for all
+ * @property {readonly string[]} [hosts] --host-whitelist; "*" or an empty list for all
  * @property {readonly string[]} [origins] --cors; "*" for all
+ * @property {() => readonly string[]} [ownUrls] where the listener is advertised; `local` admits their names
+ * @property {boolean} [hasFlags] whether a user can change `hosts` and `origins` by these flags
  */
 
 /**
@@ -85,18 +89,21 @@ export function admit(table, request, policy = {}) {
     if (allowed.length === 0) return refused(404, "404 page not found");
     return refused(405, "Method Not Allowed", { Allow: allowed.join() });
   }
+  // A refused page may read the advice, which tells it nothing about the cluster.
+  const readable = policy.hasFlags && headers.origin
+    ? { "Access-Control-Allow-Origin": String(headers.origin) }
+    : {};
   if (!takesHost(route.hosts, request, policy)) {
-    const remedy = route.hosts === "own"
-      ? "open the address that was printed, or name this one with --host"
-      : "add it to --host-whitelist, or use TLS";
-    const name = JSON.stringify(hostName(headers));
-    return refused(route.hosts === "own" ? 403 : 421, `the host name ${name} is not known here: ${remedy}`);
+    const unknown = `the host name ${JSON.stringify(hostName(headers))} is not known here`;
+    return route.hosts === "own"
+      ? refused(403, `${unknown}: open the address that was printed, or name this one with --host`)
+      : refused(421, `${unknown}: ${hostAdvice(hostName(headers), policy.hosts)}`, readable);
   }
   if (!takesOrigin(route.origins, headers, policy)) {
-    return refused(
-      403,
-      route.origins === "none" ? "not for web pages" : "this origin is not listed in --cors",
-    );
+    if (route.origins === "none") return refused(403, "not for web pages");
+    return policy.hasFlags
+      ? refused(403, originAdvice(String(headers.origin ?? "null"), policy.origins), readable)
+      : refused(403, "not for the pages of other sites");
   }
   return { name: route.name, path, query };
 }
@@ -133,11 +140,23 @@ function decoded(path) {
  * @param {Asked} request
  * @param {Policy} policy
  */
-function takesHost(rule, { headers, socket = {} }, { hosts = [], listenHost = "127.0.0.1" }) {
+function takesHost(rule, { method = "GET", headers, socket = {} }, policy) {
+  const { hosts = [], listenHost = "127.0.0.1", ownUrls = () => [] } = policy;
   if (rule === "any" || ("encrypted" in socket && socket.encrypted === true)) return true;
-  if (rule === "own") return isOwnHost(String(headers.host ?? ""), listenHost);
+  const host = String(headers.host ?? "");
+  if (rule === "own") return isOwnHost(host, listenHost);
   if (hosts.length === 0 || hosts.includes("*") || hosts.includes(hostName(headers))) return true;
-  return rule === "peer" && isOwnHost(String(headers.host ?? ""), "0.0.0.0");
+  const hasLocal = hosts.includes(LOCAL);
+  if (!hasLocal && rule !== "peer") return false;
+  // A browser names its host in every request, and its origin in all but GET and HEAD.
+  const isProgram = host === "" || (headers.origin === undefined && method !== "GET" && method !== "HEAD");
+  if (hasLocal && (isProgram || rule === "monitor")) return true;
+  return isOwnHost(host, "0.0.0.0") || ownUrls().some((url) => isOwnHost(host, hostOfUrl(url)));
+}
+
+/** @param {string} url */
+function hostOfUrl(url) {
+  return URL.canParse(url) ? new URL(url).hostname.replace(/\.$/, "") : "localhost";
 }
 
 /**
@@ -154,9 +173,13 @@ function hostName({ host = "" }) {
  * @param {Asked["headers"]} headers
  * @param {Policy} policy
  */
-function takesOrigin(rule, { origin, host, "sec-fetch-site": site = "none" }, { origins = [] }) {
+function takesOrigin(rule, headers, { origins = [] }) {
   // An image or a link has no Origin, but browsers say which site asked for it.
+  const { origin, host, "sec-fetch-site": site = "none", "sec-fetch-dest": target } = headers;
   if (rule === "none") return origin === undefined && site === "none";
-  if (rule === "any" || origin === undefined || origins.includes("*")) return true;
-  return [...origins, `http://${host}`, `https://${host}`].includes(String(origin));
+  if (rule === "any" || origins.includes("*")) return true;
+  // Whether an image or a script loads tells its page whether a key exists. A link shows the page nothing.
+  if (origin === undefined) return site !== "cross-site" || target === "document";
+  return isListedOrigin(String(origin), origins) ||
+    [`http://${host}`, `https://${host}`].includes(String(origin));
 }

@@ -19,18 +19,17 @@ export const ROUTES = {
     // name       path                          methods            hosts          origins
     ["preflight", /^/,                          "OPTIONS",         "whitelisted", "any"],
     ["gateway",   /^\/v3(alpha|beta)?\//,       "POST",            "whitelisted", "cors"],
-    ["v2",        V2_KEYS,                      "HEAD GET",        "whitelisted", "any"],
-    ["v2",        V2_KEYS,                      "PUT DELETE",      "whitelisted", "cors"],
-    ["v2",        V2_MEMBERS,                   "GET",             "whitelisted", "any"],
-    ["v2",        V2_MEMBERS,                   "POST DELETE PUT", "whitelisted", "cors"],
-    ["v2",        /^\/v2\/auth\//,              "GET",             "whitelisted", "any"],
-    ["v2",        /^\/v2\/auth\//,              "PUT DELETE",      "whitelisted", "cors"],
-    ["v2",        "/v2/machines",               READ,              "whitelisted", "any"],
-    ["health",    HEALTH,                       READ,              "whitelisted", "any"],
-    ["metrics",   "/metrics",                   READ,              "whitelisted", "any"],
-    ["vars",      "/debug/vars",                READ,              "whitelisted", "any"],
-    ["version",   "/version",                   READ,              "whitelisted", "any"],
-    ["trace",     "/flotilla/trace",            "GET",             "whitelisted", "any"],
+    ["v2",        V2_KEYS,                      "HEAD GET PUT DELETE",
+                                                                   "whitelisted", "cors"],
+    ["v2",        V2_MEMBERS,                   "GET POST DELETE PUT",
+                                                                   "whitelisted", "cors"],
+    ["v2",        /^\/v2\/auth\//,              "GET PUT DELETE",  "whitelisted", "cors"],
+    ["v2",        "/v2/machines",               READ,              "whitelisted", "cors"],
+    ["health",    HEALTH,                       READ,              "monitor",     "any"],
+    ["metrics",   "/metrics",                   READ,              "monitor",     "any"],
+    ["vars",      "/debug/vars",                READ,              "whitelisted", "cors"],
+    ["version",   "/version",                   READ,              "monitor",     "any"],
+    ["trace",     "/flotilla/trace",            "GET",             "whitelisted", "cors"],
     ["faults",    "/flotilla/faults",           "GET POST",        "own",         "none"],
   ]),
   /** --listen-metrics-urls */
@@ -52,11 +51,14 @@ export const ROUTES = {
     ["message",   "/raft",                      "POST",            "peer",        "none"],
     ["snapshot",  "/raft/snapshot",             "POST",            "peer",        "none"],
   ]),
-  /** --proxy on. It forwards Host and Origin, so the member's own rules apply to what it relays. */
+  /** --proxy on. It checks host and origin by its own flags, and names itself to the member. */
   proxy: routes([
-    ["endpoints", "/v2/config/local/proxy",     "GET",             "any",         "any"],
-    ["relay",     /^/,                          "GET HEAD POST PUT DELETE OPTIONS",
-                                                                   "any",         "any"],
+    ["endpoints", "/v2/config/local/proxy",     "GET",             "whitelisted", "cors"],
+    ["relay",     /^\/(metrics|version)$/,      READ,              "monitor",     "any"],
+    ["relay",     HEALTH,                       READ,              "monitor",     "any"],
+    ["relay",     /^/,                          "OPTIONS",         "whitelisted", "any"],
+    ["relay",     /^/,                          "GET HEAD POST PUT DELETE",
+                                                                   "whitelisted", "cors"],
   ]),
   /** `grpc-proxy`, beside gRPC. */
   grpcProxy: routes([
@@ -65,10 +67,10 @@ export const ROUTES = {
   ]),
   /** `discovery`. A token is a secret, and reaches only the keys below it. */
   discovery: routes([
-    ["new",       "/new",                       "GET PUT POST",    "any",         "none"],
+    ["new",       "/new",                       "GET PUT POST",    "whitelisted", "none"],
     ["health",    "/health",                    READ,              "any",         "any"],
     ["token",     /^\/[0-9a-f]{32}(\/(?!\.\.?(\/|$))[^/]*)*$/,
-                                                "GET PUT DELETE",  "any",         "any"],
+                                                "GET PUT DELETE",  "whitelisted", "cors"],
   ]),
   /** The page server. Only site_headers.js lets another origin read a response. */
   site: routes([
@@ -78,5 +80,11 @@ export const ROUTES = {
   liveView: routes([
     ["redirect",  /^\/\w+$/,                    "GET",             "own",         "any"],
     ["cluster",   /^\/\w+\/cluster$/,           "GET POST",        "own",         "cors"],
+  ]),
+  /** What that live view reads of an etcd member, behind the same token. */
+  etcdBridge: routes([
+    ["preflight", /^\/\w+\/./,                  "OPTIONS",         "own",         "cors"],
+    ["page",      /^\/\w+\/(metrics|version)$/, "GET",             "own",         "cors"],
+    ["call",      /^\/\w+\/v3\//,               "POST",            "own",         "cors"],
   ]),
 };

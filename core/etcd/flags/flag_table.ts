@@ -164,10 +164,10 @@ Security:
     Use TLS between peers, with self-signed certificates.
   --peer-cert-allowed-cn ''
     Common names that peer certificates may have, comma-separated.
-  --cors '*'
-    Origins that may use the HTTP API from a web page; comma-separated, '*' for all.
-  --host-whitelist '*'
-    Host names accepted in HTTP requests without TLS, comma-separated. Protects from pages that rebind a DNS name.
+  --cors 'local'
+    Origins that may use the HTTP API from a web page, comma-separated. 'local': pages on localhost, at any port.
+  --host-whitelist 'local'
+    Host names accepted in HTTP requests without TLS, comma-separated. 'local': addresses, private and advertised names.
   --tls-min-version 'TLS1.2'
     Oldest accepted TLS version: TLS1.2 or TLS1.3.
   --tls-max-version ''

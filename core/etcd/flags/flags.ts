@@ -192,9 +192,9 @@ function buildConfig(reader: FlagReader, release: ReleaseName, warnings: readonl
     quotaBackendBytes: quotaBytes(reader),
     autoCompaction: readAutoCompaction(reader),
     jsonGateway: reader.boolean("enable-grpc-gateway"),
-    /** Origins that may use the HTTP API from a page; "*" for all. */
+    /** Origins that may use the HTTP API from a page. workers/routes/admit.js explains both lists. */
     corsOrigins: reader.list("cors"),
-    /** Host names that HTTP requests without TLS may name; "*" for all. */
+    /** Host names that HTTP requests without TLS may name. */
     hostWhitelist: reader.list("host-whitelist"),
     recent,
     /** Whether the member serves its live trace at /flotilla/trace. */

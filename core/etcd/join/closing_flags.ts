@@ -29,8 +29,8 @@ const RESTRICTS_ACCESS: ReadonlyMap<string, (value: string) => boolean> = new Ma
   ["listen-peer-urls", hasTlsOrSocketUrl],
   ...TLS_FLAGS.map((name) => [name, isSet] as const),
   ["tls-min-version", (value) => value === "TLS1.3"],
-  ["cors", isLimitedList],
-  ["host-whitelist", isLimitedList],
+  ["cors", isNarrowList],
+  ["host-whitelist", (list) => itemsOf(list).length > 0 && isNarrowList(list)],
   ["enable-grpc-gateway", isFalse],
   ["experimental-flotilla-trace", isFalse],
 ]);
@@ -47,7 +47,8 @@ export function closingFlagsIn(settings: FlagValues): string[] {
  * @param closedBy the names of the flags that restricted access before.
  */
 export function lackingFlags(closedBy: readonly string[], settings: FlagValues): string[] {
-  return closedBy.filter((name) => !settings[name]);
+  // An empty --cors admits no page.
+  return closedBy.filter((name) => name === "cors" ? !(name in settings) : !settings[name]);
 }
 
 /** The default is plain HTTP on a port. */
@@ -55,10 +56,9 @@ function hasTlsOrSocketUrl(urls: string): boolean {
   return itemsOf(urls).some((url) => !url.startsWith("http:"));
 }
 
-/** Whether a list of allowed origins or hosts has items, and no wildcard. */
-function isLimitedList(list: string): boolean {
-  const items = itemsOf(list);
-  return items.length > 0 && !items.includes("*");
+/** Whether a list of origins or hosts leaves out some that the default admits. */
+function isNarrowList(list: string): boolean {
+  return !itemsOf(list).some((item) => item === "*" || item === "local");
 }
 
 function itemsOf(list: string): string[] {

@@ -13,6 +13,7 @@ import { GAME_ROUTES } from "#extras/game/tools/routes.js";
 import { siteServer } from "#workers/command/site/site_server.js";
 import { admit, type Route } from "#workers/routes/admit.js";
 import { ROUTES } from "#workers/routes/routes.js";
+import { serveBridge } from "#workers/tools/local_cluster/etcd_bridge.ts";
 import { PageControl } from "#workers/tools/local_cluster/page_control.ts";
 import { freePorts, type MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { type Bench, SHORT_TIMER_FLAGS, singleMemberFlags, withBench } from "../../support/tools.ts";
@@ -114,6 +115,21 @@ const SERVERS: Record<keyof typeof TABLES, (bench: Bench) => Promise<Served>> = 
       headers: { origin },
       leavesBodies: true,
       pathFor: (path) => path.replace(/^\/\w+/, pathname),
+    };
+  },
+  etcdBridge: async (bench) => {
+    const behind = await member(bench), closing = new AbortController(), origin = "http://127.0.0.1:5380";
+    bench.keep({ kill: async () => closing.abort() });
+    const url = serveBridge(`http://127.0.0.1:${behind.port}`, {
+      secret: "secret",
+      origin,
+      signal: closing.signal,
+    });
+    return {
+      port: Number(new URL(url).port),
+      headers: { origin },
+      leavesBodies: true,
+      pathFor: (path) => path.replace(/^\/\w+/, "/secret").replace(/\/v3\/.*/, "/v3/kv/txn"),
     };
   },
   projector: async (bench) => {

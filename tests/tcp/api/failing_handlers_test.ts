@@ -113,8 +113,8 @@ Deno.test("a client that may not ask is refused before it has sent its body", as
   };
   const faults = new FaultControl({ member }, true);
   const api = { request: (_request, _who, onAnswer) => onAnswer({ kind: "error", message: "no token" }) };
-  const v2 = new V2Api({ clusterId: "1".repeat(16), member, api });
-  const relay = createHttpRelay({ isReadonly: true, tls: {} });
+  const v2 = new V2Api({ clusterId: "1".repeat(16), member, api, mayHaveEtcdPeer: () => false });
+  const relay = createHttpRelay({ isReadonly: true, policy: {}, tls: {} });
   const handle = (exchange) => {
     if (exchange.path.startsWith("/v2/")) return v2.answer(exchange);
     if (exchange.path === "/faults") return faults.answer(exchange.request, exchange.response);

@@ -5,6 +5,7 @@ import { Buffer } from "node:buffer";
 import { once } from "node:events";
 import { WebSocket } from "ws";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
+import { DEFAULT_PAGE_FLAGS } from "#workers/deno/net/page_policy.ts";
 import { createDiscoveryService } from "#workers/tools/discovery/discovery_service.ts";
 import { Log } from "#workers/deno/process/log.ts";
 import { listen } from "#workers/command/site/serve.js";
@@ -93,6 +94,7 @@ toolTest(["curl", "java"], "a member answers everyday clients, and keeps web pag
 
     await t.step("a discovery URL reaches only its own token's keys", async () => {
       const server = createDiscoveryService({
+        ...DEFAULT_PAGE_FLAGS,
         etcdUrls: [url],
         hostUrl: "http://host",
         log: new Log("error"),

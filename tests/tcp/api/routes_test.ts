@@ -4,57 +4,11 @@ import assert from "node:assert/strict";
 import { GAME_ROUTES } from "#extras/game/tools/routes.js";
 import { admit } from "#workers/routes/admit.js";
 import { ROUTES } from "#workers/routes/routes.js";
+import { DEFAULT_PAGE_FLAGS, pagePolicy } from "#workers/deno/net/page_policy.ts";
+import { EXPECTED, TOKEN } from "./expected_routes.ts";
 
-const TOKEN = "0123456789abcdef".repeat(2);
 const TABLES = { ...ROUTES, ...GAME_ROUTES };
 const CLOSED = { hosts: ["127.0.0.1"], origins: ["http://listed.example"] };
-
-/** For each path, its methods. `!` refuses other sites' pages, and `@` a rebound name. */
-const EXPECTED: Record<keyof typeof TABLES, Record<string, string>> = {
-  client: {
-    "/v3/kv/put": "POST!@ OPTIONS@",
-    "/v2/keys/a": "GET@ HEAD@ PUT!@ DELETE!@ OPTIONS@",
-    "/v2/members/1": "GET@ POST!@ PUT!@ DELETE!@ OPTIONS@",
-    "/v2/auth/enable": "GET@ PUT!@ DELETE!@ OPTIONS@",
-    ...Object.fromEntries(
-      ["/v2/machines", "/readyz", "/metrics", "/debug/vars", "/version"].map((
-        path,
-      ) => [path, "GET@ HEAD@ OPTIONS@"]),
-    ),
-    "/flotilla/trace": "GET@ OPTIONS@",
-    "/flotilla/faults": "GET!@ POST!@ OPTIONS@",
-  },
-  metrics: { "/health": "GET HEAD", "/metrics": "GET HEAD", "/v3/kv/put": "" },
-  peer: {
-    ...Object.fromEntries(
-      [
-        "/version",
-        "/members",
-        "/members/hashkv",
-        "/downgrade/enabled",
-        "/raft/probing",
-        "/raft/stream/message/1",
-      ]
-        .map((path) => [path, "GET!@"]),
-    ),
-    ...Object.fromEntries(
-      ["/leases", "/leases/internal", "/members/promote/1", "/raft", "/raft/snapshot"].map((
-        path,
-      ) => [path, "POST!@"]),
-    ),
-  },
-  proxy: { "/v2/config/local/proxy": "GET HEAD POST PUT DELETE OPTIONS" },
-  grpcProxy: { "/proxy/health": "GET HEAD", "/metrics": "GET HEAD", "/v3/kv/put": "" },
-  discovery: {
-    "/new": "GET! POST! PUT!",
-    "/health": "GET HEAD",
-    [`/${TOKEN}/_config/size`]: "GET PUT DELETE",
-  },
-  site: { "/index.html": "GET@ HEAD@" },
-  liveView: { [`/${TOKEN}`]: "GET@", [`/${TOKEN}/cluster`]: "GET!@ POST!@" },
-  projector: { "/relay/events": "POST!@", "/relay/screens": "POST!@" },
-  phones: { "/phone.js": "GET@", "/join": "POST!@", "/index.html": "" },
-};
 
 for (const [listener, table] of Object.entries(TABLES)) {
   Deno.test(`the routes of the ${listener} listener take only their methods, hosts and origins`, () => {
@@ -92,4 +46,84 @@ Deno.test("no spelling of a dot segment leaves a discovery token", () => {
     admit(ROUTES.discovery, { url: `/${TOKEN}/%252e%252e?a=%2f`, headers: {} }).path,
     `/${TOKEN}/%2e%2e`,
   );
+});
+
+/** "ok", or the reason of the refusal. */
+function outcomeOf(request: string, headers: Record<string, string>, flags = {}): string {
+  const [method, url] = request.split(" ");
+  const policy = pagePolicy({ ...DEFAULT_PAGE_FLAGS, ...flags }, ["http://Own.example.org:2379"]);
+  return admit(ROUTES.client, { method, url, headers: { host: "127.0.0.1:2379", ...headers } }, policy)
+    .reason ?? "ok";
+}
+
+Deno.test("by default, only the pages on loopback and the listener's own are admitted", () => {
+  const isAdmitted = (origin: string) => outcomeOf("POST /v3/kv/put", { origin }) === "ok";
+  const local = [
+    "http://localhost",
+    "https://localhost:1",
+    "http://a.localhost:3000",
+    "http://127.0.0.2:8",
+    "http://[::1]:8",
+  ];
+  const others = [
+    "null",
+    "http://localhost.example",
+    "http://127.0.0.1.example",
+    "http://192.168.1.5:8",
+    "http://laptop",
+    "file://",
+  ];
+
+  assert.deepEqual([...local, ...others].filter(isAdmitted), local);
+});
+
+Deno.test("by default, a program may write and monitor under any name, and read under a private or advertised one", () => {
+  const admitted = (request: string) =>
+    [
+      "etcd:2379",
+      "etcd.default.svc",
+      "a.cluster.local.",
+      "own.example.ORG:80",
+      "[fe80::1]:1",
+      "other.example.org",
+    ]
+      .filter((host) => outcomeOf(request, { host }) === "ok").length;
+
+  assert.deepEqual(["POST /v3/kv/put", "PUT /v2/keys/a", "GET /health", "GET /v2/keys/a"].map(admitted), [
+    6,
+    6,
+    6,
+    5,
+  ]);
+});
+
+Deno.test("a given list replaces the default, and an empty --cors admits no page", () => {
+  const page = { origin: "http://localhost:3000" };
+
+  for (const corsOrigins of [[], ["http://listed.example"]]) {
+    assert.notEqual(outcomeOf("POST /v3/kv/put", page, { corsOrigins }), "ok");
+    assert.equal(outcomeOf("POST /v3/kv/put", {}, { corsOrigins }), "ok");
+  }
+  assert.notEqual(outcomeOf("POST /v3/kv/put", { host: "etcd" }, { hostWhitelist: ["127.0.0.1"] }), "ok");
+  assert.equal(outcomeOf("GET /v2/keys/a", { host: "any.example" }, { hostWhitelist: [] }), "ok");
+});
+
+Deno.test("a refusal names a flag that admits the page, and neither a wildcard nor what the flag lists now", () => {
+  for (const list of [["local"], [], ["secret.example"], ["local", "secret.example"]]) {
+    const cases = [
+      ["corsOrigins", { origin: "https://hosted.example:8443" }],
+      ["corsOrigins", { origin: "http://[fd00::1]" }],
+      ...(list.length > 0 ? [["hostWhitelist", { host: "gui.example", origin: "http://gui.example" }]] : []),
+    ];
+    for (const [flag, headers] of cases) {
+      const reason = outcomeOf("POST /v3/kv/put", headers, { [flag]: list });
+      const [, value] = /--(?:cors|host-whitelist) '?([^\s']+[^\s',])/.exec(reason)!;
+
+      assert.doesNotMatch(reason, /\*|secret/);
+      assert.equal(outcomeOf("POST /v3/kv/put", headers, { [flag]: value.split(",") }), "ok", reason);
+    }
+  }
+  for (const origin of ["null", "http://a;rm"]) {
+    assert.doesNotMatch(outcomeOf("POST /v3/kv/put", { origin }), /restart/);
+  }
 });

@@ -47,7 +47,14 @@ async function startProxy({ readTimeoutMs }: { readonly readTimeoutMs: number })
   member.once("connection", (socket) => socket.once("close", () => abandoned.resolve()));
   const timing = { dialTimeoutMs: 60_000, writeTimeoutMs: 0, readTimeoutMs: 0 };
   const pool = new EndpointPool(0, [await listen(member)]);
-  const relay = createHttpRelay({ pool, timing, isReadonly: false, log: new Log("error"), tls: {} });
+  const relay = createHttpRelay({
+    pool,
+    timing,
+    isReadonly: false,
+    policy: {},
+    log: new Log("error"),
+    tls: {},
+  });
   const port = net.createServer((socket) => relay.emit("connection", socket));
   const url = await listen(port);
   assert.equal(await post(url).status, 200);

@@ -77,7 +77,7 @@ $effect.root(() => {
 // The live view of a cluster that runs elsewhere, or the form that connects to one.
 import LiveView from "./stage/LiveView.svelte";
 import ConnectForm from "./panels/ConnectForm.svelte";
-import { type Endpoint, hostOf } from "./connection/endpoints.ts";
+import { type Endpoint, hostOf, readEndpoints } from "./connection/endpoints.ts";
 import { LocalControl } from "./local/local_control.svelte.ts";
 import type { Login } from "./connection/login.ts";
 import { getPage } from "#web/app/page.svelte.ts";
@@ -103,9 +103,17 @@ $effect(() => {
 });
 
 function connect(endpoints: readonly Endpoint[], login: Login | null): void {
-  attachment.connect(endpoints, login);
+  // The address that `observe` prints has a secret, which is for its first endpoint alone.
+  const secret = router.place.query.get("secret") ?? "";
+  const linked = readEndpoints(router.place.query.get("at") ?? "");
+  const observer = "kind" in linked || !/^[0-9a-f]{32}$/.test(secret) ? undefined : linked[0];
+  const hasObserver = observer !== undefined && endpoints.includes(observer);
+  attachment.connect(endpoints, login, (one) => (one === observer ? `${observer}/${secret}` : undefined));
   // A reload or a link fills in the form. The page still sends no request before Connect is pressed.
-  router.scope.keepQuery(new URLSearchParams({ at: endpoints.map(hostOrUrl).join(",") }));
+  const listed = hasObserver ? [observer, ...endpoints.filter((one) => one !== observer)] : endpoints;
+  router.scope.keepQuery(
+    new URLSearchParams({ at: listed.map(hostOrUrl).join(","), ...(hasObserver && { secret }) }),
+  );
 }
 
 const hostOrUrl = (endpoint: Endpoint) => (endpoint.startsWith("https:") ? endpoint : hostOf(endpoint));

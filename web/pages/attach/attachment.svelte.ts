@@ -35,6 +35,9 @@ const MEMBERS_EVERY_MS = 1_000;
 const TRACE_INTERVAL_MS = 100;
 const NOW_EVERY_MS = 250;
 const FOLLOWED_WRITES_MAX = 50;
+/** The URL with a secret at which a command on this machine answers for an endpoint, if it has one. */
+export type BaseOf = (endpoint: Endpoint) => string | undefined;
+const DIRECT: BaseOf = () => undefined;
 const ACCESS_PROBE = { key: btoa("health"), serializable: true, count_only: true };
 
 export class Attachment {
@@ -120,6 +123,7 @@ export class Attachment {
   #wakeMembers = new AbortController();
   #sequencer = new EventSequencer();
   #login: Login | null = null;
+  #baseOf: BaseOf = DIRECT;
   /** Oldest first. */
   readonly #followedWrites = new Map<FollowedWrite, KeyRequest>();
   readonly #aligner = new ReportAligner();
@@ -133,8 +137,9 @@ export class Attachment {
    * Starts polling these endpoints.
    * @param login the user for the requests, where the cluster has users.
    */
-  connect(endpoints: readonly Endpoint[], login: Login | null = null): void {
+  connect(endpoints: readonly Endpoint[], login: Login | null = null, baseOf = DIRECT): void {
     this.detach();
+    this.#baseOf = baseOf;
     this.#login = login;
     this.#abort = new AbortController();
     this.#sequencer = new EventSequencer();
@@ -162,7 +167,7 @@ export class Attachment {
       following.abort();
       return false;
     }
-    this.connect(named, login);
+    this.connect(named, login, (endpoint) => control.status?.bridges?.[endpoint]);
     control.login = login;
     this.#abort.signal.addEventListener("abort", () => following.abort());
     this.control = control;
@@ -172,7 +177,8 @@ export class Attachment {
   /** Attaches to the same cluster again, as this user. */
   logIn(login: Login): void {
     if (this.control !== null) return void this.connectLocal(this.control, login);
-    this.connect(this.endpoints.filter(({ isNamed }) => isNamed).map(({ endpoint }) => endpoint), login);
+    const named = this.endpoints.filter(({ isNamed }) => isNamed).map(({ endpoint }) => endpoint);
+    this.connect(named, login, this.#baseOf);
   }
 
   detach(): void {
@@ -288,6 +294,7 @@ export class Attachment {
     return new EndpointWatch(endpoint, {
       isNamed,
       login: this.#login,
+      base: this.#baseOf(endpoint),
       signal,
       onUpdate: () => this.#handleUpdate(signal),
       onBeat: (news) => this.#handleBeat(news, signal),
@@ -418,6 +425,12 @@ export class Attachment {
   #followRunner(): void {
     const members = this.control?.runner?.members;
     if (members === undefined) return;
+    // The member list can name a new member before the runner has told where it answers for it.
+    for (const watch of this.endpoints) {
+      if (watch.gateway.base !== (this.#baseOf(watch.endpoint) ?? watch.gateway.base)) {
+        this.#stopPolling(watch);
+      }
+    }
     for (const { clientUrl, running } of members) if (running) this.alsoAsk(clientUrl as Endpoint);
     for (const watch of this.endpoints.filter(({ error }) => error?.kind === "silent")) {
       const member = members.find(({ clientUrl }) => clientUrl === watch.endpoint);

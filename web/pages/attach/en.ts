@@ -45,8 +45,8 @@ export const attachEn = {
   needs: "Requirements",
   needItems: [
     "A running cluster: three Flotilla members on this machine, or your own etcd.",
-    "CORS access, which is on by default. If the members were started with --cors, it must include this origin:",
-    "Addresses that your browser can reach. A page served over HTTPS can use plain HTTP only with localhost.",
+    "Members that admit this page. By default, Flotilla admits the pages on localhost, and etcd all. For any other, Flotilla needs this flag:",
+    "Addresses that your browser can reach. Some browsers let a page on HTTPS use plain HTTP only with localhost.",
     "A load balancer works too: one address for all members. The page then shows one member at a time.",
   ],
   traceNeed:
@@ -77,9 +77,15 @@ export const attachEn = {
       unreachable: `No response from ${host}. It is down, or your browser cannot reach it from here.`,
       timeout: `${host} accepts the connection but does not respond.`,
       cors:
-        `${host} responds, but its CORS settings block this page. Start that member with --cors='${origin}', or with --cors='*'.`,
+        `${host} responds, but its CORS settings block this page. Start that member with --cors='${origin}'.`,
+      origin:
+        `${host} responds, but does not admit this page. Start that member with --cors='local,${origin}'.`,
+      host:
+        `${host} does not know that name. Use its IP address, or start that member with --host-whitelist='local,${
+          host.replace(/:\d+$/, "")
+        }'.`,
       mixed:
-        `This page was loaded over HTTPS, so your browser blocks requests to http://${host}. Open it from http://localhost, or enable TLS on the members.`,
+        `No response from ${host}. It may be down. Some browsers also keep a page on HTTPS from using plain HTTP: then open Flotilla from http://localhost, or enable TLS on the members.`,
       foreign: `The server at ${host} is not etcd, or its JSON gateway is off (--enable-grpc-gateway).`,
       tooLarge: `The response from ${host} is too large for the page.`,
     }[why];

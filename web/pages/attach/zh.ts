@@ -27,8 +27,8 @@ export const attachZh: AttachStrings = {
   needs: "需要什么",
   needItems: [
     "一个运行中的集群：本机上的三个 Flotilla 成员，或者你自己的 etcd。",
-    "成员允许这个页面读取它们的响应。两者默认都允许；如果给过 --cors，其中必须有这个页面：",
-    "浏览器能够到达的地址。从 https:// 打开的页面，只能向你自己的机器发 http:// 请求。",
+    "成员接受这个页面。Flotilla 默认只接受 localhost 上的页面，etcd 则全部接受。对其他页面，Flotilla 需要这个参数：",
+    "浏览器能够到达的地址。在有些浏览器里，HTTPS 页面只能向你自己的机器发 http:// 请求。",
     "前面有负载均衡也可以：所有成员共用一个地址，页面一次只显示其中一个成员。",
   ],
   traceNeed:
@@ -57,9 +57,13 @@ export const attachZh: AttachStrings = {
     return {
       unreachable: `${host} 没有响应。它可能停了，也可能是浏览器从这里连不上。`,
       timeout: `${host} 接受了连接，但没有响应。`,
-      cors: `${host} 有响应，但不允许这个页面读取。请用 --cors='${origin}' 或 --cors='*' 启动该成员。`,
+      cors: `${host} 有响应，但不允许这个页面读取。请用 --cors='${origin}' 启动该成员。`,
+      origin: `${host} 有响应，但不接受这个页面。请用 --cors='local,${origin}' 启动该成员。`,
+      host: `${host} 不认识这个主机名。请改用它的 IP 地址，或用 --host-whitelist='local,${
+        host.replace(/:\d+$/, "")
+      }' 启动该成员。`,
       mixed:
-        `这个页面是通过 https 打开的，浏览器不允许它查询 http://${host}。请从 http://localhost 打开页面，或者给成员配置 https。`,
+        `${host} 没有响应，可能已经停止。有些浏览器也不允许 HTTPS 页面使用明文 HTTP：这时请从 http://localhost 打开 Flotilla，或给成员启用 TLS。`,
       foreign: `${host} 上的服务不是 etcd，或者它的 JSON 网关没有打开（--enable-grpc-gateway）。`,
       tooLarge: `${host} 的响应太大，页面装不下。`,
     }[why];

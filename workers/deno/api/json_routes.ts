@@ -62,6 +62,7 @@ const METHODS: readonly (readonly [path: string, method: DescMethod])[] = [
   ["election/resign", Election.method.resign],
 ];
 
+const METHODS_BY_PATH: ReadonlyMap<string, DescMethod> = new Map(METHODS);
 const RPC_PATHS: ReadonlyMap<string, string> = new Map(
   METHODS.map(([path, method]) => [path, pathOf(method)]),
 );
@@ -76,4 +77,8 @@ export function isGatewayPath(pathname: string): boolean {
 /** "/etcdserverpb.KV/Put" for "/v3/kv/put"; null for an unknown path. */
 export function rpcPathOf(pathname: string): string | null {
   return RPC_PATHS.get(pathname.replace(PREFIX, "")) ?? null;
+}
+
+export function gatewayMethodOf(pathname: string): DescMethod | undefined {
+  return METHODS_BY_PATH.get(pathname.replace(PREFIX, ""));
 }

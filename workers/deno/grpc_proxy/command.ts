@@ -31,6 +31,7 @@ import { saveCertificate } from "../credentials/self_certificate.ts";
 import { syncEndpoints } from "./endpoint_sync.ts";
 import { WatchService } from "./watch_service.ts";
 import { httpListener } from "../net/http_listener.ts";
+import { DEFAULT_PAGE_FLAGS, pagePolicy } from "../net/page_policy.ts";
 import { ROUTES } from "#workers/routes/routes.js";
 
 /** Time until a failed endpoint is tried again. */
@@ -157,7 +158,8 @@ async function serve({ flags, tls, urls, settings, log }: {
   if (saveError !== null) return fail(`${saveError.message}; ${saveError.remedy}`, 1);
 
   const pool = new EndpointPool(FAILURE_WAIT_MS, urls), channel = new GrpcChannel(pool, tls.toCluster);
-  const relaying = { pool, timing: METRICS_TIMING, isReadonly: true, log, tls: tls.toCluster };
+  const policy = pagePolicy(DEFAULT_PAGE_FLAGS, []);
+  const relaying = { pool, timing: METRICS_TIMING, isReadonly: true, policy, log, tls: tls.toCluster };
   const members = createHttpRelay(relaying), front = httpFront(channel, members);
   const handler = callHandler(channel, flags, settings);
   port.serve({

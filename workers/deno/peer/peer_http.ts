@@ -39,6 +39,7 @@ import { InjectedFaults } from "./injected_faults.ts";
 import { readBody } from "../net/read_body.ts";
 import { versionJson, type Versions } from "../version.ts";
 import { type Exchange, httpListener } from "../net/http_listener.ts";
+import type { Policy } from "#workers/routes/admit.js";
 import { ROUTES } from "#workers/routes/routes.js";
 
 /** Requests forwarded to the leader are tiny. */
@@ -58,6 +59,7 @@ export interface PeerEvents extends LinkEvents {
   readonly onSnapshot: (message: Message) => void | Promise<string | void>;
   /** Returns this member's own member list. */
   readonly listMembers: (onList: (members: readonly MemberInfo[]) => void) => void;
+  readonly listedPeerUrls?: () => readonly string[];
   /** Answers a Flotilla member's report of its data with this member's; null if the text is no report. */
   readonly answerReport?: (json: string, peerUrl: string) => string | null;
   /** Handles requests that etcd members forward to the leader. If omitted, they get 404. */
@@ -87,7 +89,7 @@ export class PeerHttp implements Network {
   readonly #firstVersions: Versions;
   #identity: PeerIdentity | null = null;
   #events: PeerEvents | null = null;
-  #hosts: readonly string[] = [];
+  #policy: Policy = {};
   #strangerCount = 0;
   #closed = false;
 
@@ -102,17 +104,18 @@ export class PeerHttp implements Network {
     this.faults.onChange(() => this.#applyCuts());
   }
 
-  /** Applies --host-whitelist. Peers may also use the names in this member's peer URLs. */
+  /** Applies --host-whitelist. Peers may also use the names in these URLs, and in those of the member list. */
   limitHosts(whitelist: readonly string[], peerUrls: readonly string[]): void {
-    const names = peerUrls.flatMap((url) => URL.parse(url)?.hostname ?? []);
-    this.#hosts = whitelist.length === 0 ? [] : [...whitelist, ...names];
+    // `member update` changes the name that peers use, and not this member's flags.
+    const ownUrls = () => [...peerUrls, ...this.#events?.listedPeerUrls?.() ?? []];
+    this.#policy = { hosts: whitelist, ownUrls };
   }
 
   /** Opens the ports. Until `start` is called, every request except /version gets 503. */
   async listen(addresses: readonly ListenAddress[]): Promise<Refusal | null> {
     for (const address of addresses) {
       const server = httpListener(ROUTES.peer, (exchange) => this.#answer(exchange), {
-        policy: () => ({ hosts: this.#hosts }),
+        policy: () => this.#policy,
         onRefused: () => this.#strangerCount++,
       });
       // A stream has no time limit.
@@ -209,6 +212,13 @@ export class PeerHttp implements Network {
   /** Whether another member is a real etcd of a release before 3.5. */
   get hasPeersOfEtcd34(): boolean {
     return [...this.#links.values()].some(({ isEtcd, version }) => isEtcd && !hasEntriesOf35(version));
+  }
+
+  /** What each peer was when it last answered. */
+  get peerPrograms(): readonly ("etcd" | "flotilla" | "unknown")[] {
+    return [...this.#links.values()].map(({ isEtcd, version }) =>
+      isEtcd ? "etcd" : version === null ? "unknown" : "flotilla"
+    );
   }
 
   send(to: MemberId, frame: Uint8Array): void {

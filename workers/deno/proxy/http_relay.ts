@@ -15,6 +15,9 @@ import { readBody } from "../net/read_body.ts";
 import { CHUNK_BYTES_MAX, WholeLines } from "../net/whole_lines.ts";
 import type { Log } from "../process/log.ts";
 import { type Exchange, httpListener } from "../net/http_listener.ts";
+import { allowOrigin } from "../net/page_policy.ts";
+import type { Policy } from "#workers/routes/admit.js";
+import { isListedOrigin, LOCAL } from "#workers/routes/own_host.js";
 import { ROUTES } from "#workers/routes/routes.js";
 
 /** Timeouts for an endpoint. */
@@ -25,6 +28,7 @@ export interface HttpRelayOptions {
   readonly timing: RelayTiming;
   /** Forwards only GET requests. */
   readonly isReadonly: boolean;
+  readonly policy: Policy;
   readonly log: Log;
   /** Certificate and trusted authorities for https:// endpoints. */
   readonly tls: tls.ConnectionOptions;
@@ -53,8 +57,10 @@ export function createHttpRelay(options: HttpRelayOptions): http.Server {
     "http:": new http.Agent({ keepAlive: true }),
     "https:": new https.Agent({ ...options.tls, keepAlive: true }),
   };
-  const upstream: Upstream = { agents, requests: new Map() };
-  const server = httpListener(ROUTES.proxy, (exchange) => relay(exchange, upstream, options));
+  const upstream: Upstream = { agents, requests: new Map(), policy: options.policy };
+  const server = httpListener(ROUTES.proxy, (exchange) => relay(exchange, upstream, options), {
+    policy: () => options.policy,
+  });
   server.on("close", () => {
     for (const [forward, response] of upstream.requests) {
       // Otherwise the next endpoint would be tried.
@@ -67,6 +73,7 @@ export function createHttpRelay(options: HttpRelayOptions): http.Server {
 }
 
 interface Upstream {
+  readonly policy: Policy;
   readonly agents: Readonly<Record<"http:" | "https:", http.Agent>>;
   /** The forwarded requests in progress, each with the response to its client. */
   readonly requests: Map<http.ClientRequest, http.ServerResponse>;
@@ -75,8 +82,9 @@ interface Upstream {
 async function relay(
   { name, request, response }: Exchange,
   upstream: Upstream,
-  { pool, timing, isReadonly, log }: HttpRelayOptions,
+  { pool, timing, isReadonly, policy, log }: HttpRelayOptions,
 ): Promise<void> {
+  if (!isLeftToMember(request, policy) || name === "endpoints") allowOrigin(policy, request, response);
   if (name === "endpoints") {
     const json = JSON.stringify({ endpoints: pool.available() }) + "\n";
     return void response.writeHead(200, { "Content-Type": "application/json" }).end(json);
@@ -99,18 +107,35 @@ async function relay(
   refuse(response, 502, `unable to get response from ${endpoints.length} endpoint(s)`);
 }
 
+/**
+ * A page that only `local` admits here must also pass the member's --cors, which may be stricter. For any other
+ * request, the relay has decided, and it names the member as the origin.
+ */
+function isLeftToMember({ headers: { origin } }: http.IncomingMessage, { origins = [] }: Policy): boolean {
+  if (origin === undefined || origins.includes("*") || origins.includes(origin)) return false;
+  return origins.includes(LOCAL) && isListedOrigin(origin, origins);
+}
+
 /** "answered", or the error before the first byte of a response. */
 function passOn(
   request: http.IncomingMessage,
   body: Uint8Array,
   url: string,
   response: http.ServerResponse,
-  { agents, requests }: Upstream,
+  { agents, requests, policy }: Upstream,
   timing: RelayTiming,
 ): Promise<string> {
   const endpoint = parseUrl(url);
   if ("why" in endpoint) return Promise.resolve(endpoint.why);
   const { host, port } = endpoint, isSecure = endpoint.scheme === "https";
+  const memberDecides = isLeftToMember(request, policy);
+  const own = new URL(endpoint.url);
+  const hasOwnOrigin = request.headers.origin !== undefined && !memberDecides;
+  const headers = {
+    ...forwardedHeaders(request, body),
+    host: own.host,
+    ...(hasOwnOrigin && { origin: own.origin }),
+  };
   return new Promise((resolve) => {
     const forward = (isSecure ? https : http).request({
       host,
@@ -119,7 +144,7 @@ function passOn(
       port,
       path: request.url ?? "/",
       method: request.method ?? "GET",
-      headers: forwardedHeaders(request, body),
+      headers,
       agent: agents[isSecure ? "https:" : "http:"],
     });
     requests.set(forward, response);
@@ -149,6 +174,8 @@ function passOn(
       answered = true;
       stop();
       for (const [name, value] of Object.entries(answer.headers)) {
+        // etcd lets every page read by default.
+        if (name.startsWith("access-control-") && !memberDecides) continue;
         if (value !== undefined && (!HOP_HEADERS.has(name) || name === "content-length")) {
           response.setHeader(name, value);
         }

@@ -10,6 +10,7 @@ import type { ClientPort } from "../api/client_port.ts";
 import { unusable } from "../disk/data_dir.ts";
 import { syncFile } from "../disk/files.ts";
 import { EndpointPool } from "../client/endpoint_pool.ts";
+import { pagePolicy } from "../net/page_policy.ts";
 import { fetchMembers } from "../peer/ask_peer.ts";
 import { createHttpRelay } from "./http_relay.ts";
 import type { Log } from "../process/log.ts";
@@ -88,7 +89,8 @@ export function startProxy(
   const readonly = isReadonly ? readonlyGrpc(pool, tls.toMembers) : null;
   void search.begin().then((isStopped) => {
     if (isStopped) return;
-    const relay = createHttpRelay({ pool, timing, isReadonly, log, tls: tls.toMembers });
+    const policy = pagePolicy(config, config.advertiseClientUrls);
+    const relay = createHttpRelay({ pool, timing, isReadonly, policy, log, tls: tls.toMembers });
     clientPort.serve({
       http: relay,
       http2: (socket) => {

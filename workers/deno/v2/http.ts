@@ -23,6 +23,10 @@ import type { Exchange } from "../net/http_listener.ts";
 /** etcd's largest request. */
 const BODY_BYTES_MAX = 1_572_864;
 
+const BESIDE_ETCD =
+  "v2 keys are not served while a peer is etcd, which keeps them in a store that Flotilla does not " +
+  "share; use the v3 API, or an etcd member";
+
 export interface V2Parts {
   readonly clusterId: ClusterId;
   readonly driver: Pick<MemberDriver, "request">;
@@ -31,6 +35,7 @@ export interface V2Parts {
   readonly bcryptCost: number;
   /** Whether the common name of a client's certificate is its user. */
   readonly namesUsers: boolean;
+  readonly mayHaveEtcdPeer: () => boolean;
 }
 
 export class V2Api {
@@ -66,8 +71,9 @@ export class V2Api {
       return fromUtf8(body);
     };
     try {
-      if (isKeysPath(path)) await this.#keysHttp.answer(exchange, readText);
-      else send(response, await this.#replyTo(exchange, readText));
+      if (!isKeysPath(path)) return send(response, await this.#replyTo(exchange, readText));
+      if (this.#parts.mayHaveEtcdPeer()) throw new V2Refusal(501, BESIDE_ETCD);
+      await this.#keysHttp.answer(exchange, readText);
     } catch (error) {
       if (!(error instanceof V2Refusal || error instanceof V2Error)) throw error;
       refuse(response, error);

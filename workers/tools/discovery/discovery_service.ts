@@ -14,9 +14,10 @@ import type { Log } from "../../deno/process/log.ts";
 import { systemAuthorities } from "../../deno/credentials/tls_files.ts";
 import { describeRefusal, V2Client } from "../../deno/discovery/v2_client.ts";
 import { httpListener } from "../../deno/net/http_listener.ts";
+import { type PageFlags, pagePolicy } from "../../deno/net/page_policy.ts";
 import { ROUTES } from "#workers/routes/routes.js";
 
-export interface DiscoveryServiceOptions {
+export interface DiscoveryServiceOptions extends PageFlags {
   /** Client URLs of the cluster that stores the tokens. */
   readonly etcdUrls: readonly string[];
   /** The public URL of this service, with which the tokens' URLs begin. */
@@ -39,12 +40,15 @@ const TIMING = {
 };
 
 /** The server does not listen yet. */
-export function createDiscoveryService({ etcdUrls, hostUrl, log }: DiscoveryServiceOptions): http.Server {
+export function createDiscoveryService(options: DiscoveryServiceOptions): http.Server {
+  const { etcdUrls, hostUrl, log } = options;
+  const policy = pagePolicy(options, [hostUrl]);
   const pool = new EndpointPool(FAILURE_WAIT_MS, etcdUrls);
   const relay = createHttpRelay({
     pool,
     timing: TIMING,
     isReadonly: false,
+    policy,
     log,
     tls: { ca: systemAuthorities() },
   });
@@ -57,7 +61,7 @@ export function createDiscoveryService({ etcdUrls, hostUrl, log }: DiscoveryServ
     }
     request.resume();
     return name === "new" ? makeToken(query, pool, hostUrl, response, log) : respondHealth(pool, response);
-  });
+  }, { policy: () => policy });
   // A member that waits for others keeps its request open all the time.
   server.requestTimeout = 0;
   return server;

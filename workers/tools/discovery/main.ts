@@ -25,9 +25,13 @@ const FLAGS: readonly SubcommandFlag[] = [
   },
   { name: "host", default: "", help: "Prefix of the discovery URLs (default: http:// and --addr)." },
   { name: "addr", default: "127.0.0.1:8087", help: "Address to listen on." },
+  { name: "cors", default: "local", help: "Origins whose pages may use a token, as for a member." },
+  { name: "host-whitelist", default: "local", help: "Host names that requests may use, as for a member." },
 ];
 
-async function main({ etcd = "", host = "", addr = "" }: SubcommandFlags): Promise<number> {
+async function main(flags: SubcommandFlags): Promise<number> {
+  const { etcd = "", host = "", addr = "" } = flags;
+  const list = (name: string) => flags[name]!.split(",").map((item) => item.trim()).filter(Boolean);
   const etcdUrls = readEndpoints(etcd);
   if ("why" in etcdUrls) return fail(etcdUrls.why, 2);
   const address = parseUrl(`http://${addr}`);
@@ -35,7 +39,13 @@ async function main({ etcd = "", host = "", addr = "" }: SubcommandFlags): Promi
   const hostUrl = host === "" ? address.url : host;
 
   const log = new Log("info");
-  const server = createDiscoveryService({ etcdUrls, hostUrl, log });
+  const server = createDiscoveryService({
+    etcdUrls,
+    hostUrl,
+    log,
+    corsOrigins: list("cors"),
+    hostWhitelist: list("host-whitelist"),
+  });
   const error = await listenOn(server, { endpoint: address, flag: "addr" });
   if (error !== null) return fail(`${error.message}; ${error.remedy}`, 1);
   log.info("discovery", `discovery serving on ${addr}, tokens in [${etcdUrls.join(" ")}]`);

@@ -6,10 +6,10 @@ import http from "node:http";
 import { text } from "node:stream/consumers";
 import { abortRequest } from "#workers/deno/net/abort_request.ts";
 
-const TIMEOUT_MS = 1_500;
+export const TIMEOUT_MS = 1_500;
 const agent = new http.Agent({ keepAlive: true, noDelay: true });
 
-interface StatusResponse {
+export interface StatusResponse {
   readonly header: { readonly member_id: string };
   readonly leader: string;
 }

@@ -4,14 +4,16 @@
 // Any web page can send requests to loopback or use DNS rebinding. A request must therefore have this
 // server's Host, the token from the printed URL and, except for the initial redirect, the live view's Origin.
 
-import { timingSafeEqual } from "node:crypto";
+import type { LocalStatus } from "#core/cluster/local_status.ts";
 import type { ServedPage } from "../cli/page_server.ts";
 import { ClusterError } from "./cluster_error.ts";
 import type { ClusterOperator } from "./cluster_operator.ts";
+import { serveBridge } from "./etcd_bridge.ts";
 import { HOST } from "./members.ts";
 import { readPageRequest } from "./page_request.ts";
 import { admit } from "../../routes/admit.js";
 import { ROUTES } from "../../routes/routes.js";
+import { afterSecret, newSecret } from "../../routes/secret.js";
 
 const BODY_BYTES_MAX = 16_384;
 
@@ -26,14 +28,17 @@ export class PageControl {
   readonly url: string;
   readonly #cluster: Shown;
   readonly #servePage: () => Promise<ServedPage>;
-  readonly #token = crypto.randomUUID().replaceAll("-", "");
+  readonly #token = newSecret();
   readonly #abort = new AbortController();
   readonly #host: string;
   #page: Promise<ServedPage> | null = null;
   #origin: string | null = null;
+  /** By client URL; null if the page reads the members itself. */
+  readonly #bridges: Map<string, string> | null;
 
   /** @param servePage is called at the first visit: in a checkout, it bundles the page. */
-  constructor(cluster: Shown, servePage: () => Promise<ServedPage>) {
+  constructor(cluster: Shown, servePage: () => Promise<ServedPage>, { runsEtcd = false } = {}) {
+    this.#bridges = runsEtcd ? new Map() : null;
     this.#cluster = cluster;
     this.#servePage = servePage;
     const options = { hostname: HOST, port: 0, signal: this.#abort.signal, onListen: () => {} };
@@ -50,7 +55,7 @@ export class PageControl {
     const { method, url } = request, sent = Object.fromEntries(request.headers), { origin, host } = sent;
     const origins = this.#origin === null ? [] : [this.#origin];
     const route = admit(ROUTES.liveView, { method, url, headers: sent }, { origins });
-    if (route.name === null || host !== this.#host || !isSame(route.path.split("/")[1]!, this.#token)) {
+    if (route.name === null || host !== this.#host || afterSecret(route.path, this.#token) === null) {
       return refused();
     }
     if (route.name === "redirect") return origin === undefined ? await this.#redirectToPage() : refused();
@@ -59,11 +64,21 @@ export class PageControl {
     try {
       if (request.method === "POST") await this.#act(request);
       else await this.#cluster.beforeStatus?.();
-      return Response.json(this.#cluster.status, { headers });
+      return Response.json(this.#statusFor(origin), { headers });
     } catch (error) {
       if (!(error instanceof ClusterError)) throw error;
       return Response.json({ error: error.message }, { status: 400, headers });
     }
+  }
+
+  #statusFor(origin: string): LocalStatus {
+    const { status } = this.#cluster;
+    if (this.#bridges === null) return status;
+    const access = { secret: this.#token, origin, signal: this.#abort.signal };
+    for (const { clientUrl } of status.members) {
+      if (!this.#bridges.has(clientUrl)) this.#bridges.set(clientUrl, serveBridge(clientUrl, access));
+    }
+    return { ...status, bridges: Object.fromEntries(this.#bridges) };
   }
 
   async #redirectToPage(): Promise<Response> {
@@ -90,9 +105,4 @@ export class PageControl {
 
 function refused(): Response {
   return new Response("Open the address that the command printed.", { status: 403 });
-}
-
-function isSame(given: string, secret: string): boolean {
-  const [a, b] = [given, secret].map((text) => new TextEncoder().encode(text));
-  return a!.length === b!.length && timingSafeEqual(a!, b!);
 }

@@ -12,8 +12,13 @@ import { memberAt, type MemberTemplate } from "./members.ts";
 import { RelayNetwork } from "./relay_network.ts";
 import type { Roster } from "./roster_file.ts";
 
+/** No web page has this origin, and none can reach the members by pointing its own host name at loopback. */
+export const NO_WEB_PAGES = ["--cors=http://flotilla.invalid:1", "--host-whitelist=127.0.0.1,localhost"];
+/** etcd carries out a page's POST whatever --cors says, so its gateway must be off. Its v2 API is off by default. */
+const CLOSED_ETCD = ["--enable-grpc-gateway=false", ...NO_WEB_PAGES];
+
 export interface PlacedOptions
-  extends Omit<MemberTemplate, "program">, Pick<RunnerOptions, "write" | "isColoured"> {
+  extends Omit<MemberTemplate, "program" | "runsEtcd">, Pick<RunnerOptions, "write" | "isColoured"> {
   /** The path of a real etcd; null for Flotilla's members. */
   readonly etcd: string | null;
   /** Flags that `flags` and ETCD_* variables override. */
@@ -34,13 +39,14 @@ export function partsOf(placement: Placement, options: PlacedOptions): ClusterPa
     `--initial-cluster-token=${CLUSTER_TOKEN}`,
     "--logger=zap",
     "--log-outputs=stderr",
-    ...(etcd === null ? ["--experimental-flotilla-trace"] : []),
+    ...(etcd === null ? ["--experimental-flotilla-trace"] : CLOSED_ETCD),
     ...learnerFlags(placed.filter(({ isLearner }) => isLearner).length, etcd),
     ...options.defaultFlags ?? [],
   ];
-  const flags = sharedFlags(defaults, options.flags);
+  const flags = sharedFlags([...new Set(defaults)], options.flags);
   const template = {
     program: etcd === null ? [Deno.execPath(), ...taskArguments()] : [etcd],
+    runsEtcd: etcd !== null,
     flags,
     firstPort,
     folder,

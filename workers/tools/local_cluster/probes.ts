@@ -5,13 +5,16 @@ import { BLANK_REPORT, type Holdings } from "#core/etcd/diagnosis/holdings.ts";
 import type { ClusterAnswer } from "#core/etcd/start/first_start.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import { probe } from "../../deno/diagnosis/probe.ts";
-import { fetchMembers, fetchPeerHash } from "../../deno/peer/ask_peer.ts";
+import { askPeer, fetchMembers, fetchPeerHash } from "../../deno/peer/ask_peer.ts";
 import { askMember } from "./gateway.ts";
-import { type LocalMember, urlAt } from "./members.ts";
+import { callMember } from "./member_calls.ts";
+import { innerUrlOf, type LocalMember } from "./members.ts";
 
 /** A read through a follower takes two round trips of up to 2 s. */
 const READ_TIMEOUT_MS = 5_000;
 const LIST_TIMEOUT_MS = 1_500;
+/** For the peer port of a real etcd. */
+const SELF_SIGNED = { client: { rejectUnauthorized: false } };
 
 export interface RaftStatus {
   readonly id: string;
@@ -44,7 +47,9 @@ export async function whyNotServing(member: LocalMember): Promise<string | null>
   if (typeof status === "string" && member.relay !== null) return status;
   if (typeof status !== "string" && status.lead === "0") return "no leader";
   const read = { key: btoa("health"), count_only: true };
-  const { error } = await askMember(member.clientUrl, "/v3/kv/range", read, { timeoutMs: READ_TIMEOUT_MS });
+  // A Procfile may also start etcd's v2 proxy, which speaks only HTTP.
+  const ask = member.relay === null ? askMember : callMember;
+  const { error } = await ask(member.clientUrl, "/v3/kv/range", read, { timeoutMs: READ_TIMEOUT_MS });
   if (error === undefined || /user name is empty|not supported for learner/.test(error)) return null;
   const hasGateway = !error.startsWith("HTTP 404");
   return hasGateway
@@ -61,19 +66,28 @@ export async function whyNotAllServing(members: readonly LocalMember[]): Promise
 }
 
 /** The cluster's ID, and the membership as this member has applied it; null if it does not respond. */
-export function clusterOf({ relay }: LocalMember): Promise<ClusterAnswer | null> {
-  return fetchMembers([urlAt(relay!.innerPort)], null, LIST_TIMEOUT_MS);
+export function clusterOf(member: LocalMember): Promise<ClusterAnswer | null> {
+  return fetchMembers([innerUrlOf(member)], SELF_SIGNED, LIST_TIMEOUT_MS);
+}
+
+export async function answersPeers(member: LocalMember): Promise<boolean> {
+  const answer = await askPeer(innerUrlOf(member), {
+    path: "/version",
+    tls: SELF_SIGNED,
+    msMax: LIST_TIMEOUT_MS,
+  });
+  return answer.kind === "response" && answer.status === 200;
 }
 
 /** Undefined if the member does not tell. etcd tells only its revision, which leaves out unapplied writes. */
-export async function holdingsAt({ relay }: LocalMember): Promise<Holdings | undefined> {
-  const url = urlAt(relay!.innerPort);
-  const found = await probe(url, { tls: null, peerUrls: [] }, {
+export async function holdingsAt(member: LocalMember): Promise<Holdings | undefined> {
+  const url = innerUrlOf(member);
+  const found = await probe(url, { tls: SELF_SIGNED, peerUrls: [] }, {
     report: BLANK_REPORT,
     msMax: READ_TIMEOUT_MS,
   });
   if (found.kind === "member" && found.report !== null) return found.report.holdings;
-  const revision = (await fetchPeerHash(url, 0, null))?.revision ?? 0;
+  const revision = (await fetchPeerHash(url, 0, SELF_SIGNED))?.revision ?? 0;
   return revision > 1 ? { revision, details: null } : undefined;
 }
 
@@ -86,7 +100,7 @@ export async function memberListOf(member: LocalMember): Promise<readonly Member
  * because `alarm list` adds an entry to the log.
  */
 export async function alarmsOf({ clientUrl }: LocalMember): Promise<string[]> {
-  const { errors = [] } = await askMember<{ errors: string[] }>(clientUrl, "/v3/maintenance/status", {});
+  const { errors = [] } = await callMember<{ errors: string[] }>(clientUrl, "/v3/maintenance/status", {});
   return [...new Set(errors.flatMap((error) => /alarm:(\w+)/.exec(error)?.[1] ?? []))];
 }
 

@@ -45,7 +45,7 @@ export interface StartOptions {
 export async function runCluster(operator: ClusterOperator, options: StartOptions): Promise<number> {
   const { cluster } = operator, { runner, template } = cluster;
   const controlPort = await serveControl(operator, options.controlPort);
-  const page = new PageControl(operator, () => servePage(""));
+  const page = new PageControl(operator, () => servePage(""), { runsEtcd: template?.runsEtcd });
   const interrupted = new Promise<null>((resolve) => onSignal(END_SIGNALS, () => resolve(null)));
   const run = async () => {
     await bringUp(operator, { ...options, controlPort }, page.url);
@@ -161,6 +161,8 @@ function summary(
     `Break it:     ${runCommand} ${fault} ${victim}`,
     `              (also: ${otherFaults.join(", ")})`,
     `Watch it:     ${pageUrl}`,
-    "              (or enter a member's URL in the web UI's live view)",
+    ...(cluster.template?.runsEtcd
+      ? []
+      : ["              (or enter a member's URL in the web UI's live view)"]),
   ].join("\n");
 }

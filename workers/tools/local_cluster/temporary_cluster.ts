@@ -8,14 +8,12 @@ import { removeOnExit } from "../cli/reaper.ts";
 import { freePortRange, isFree } from "../local_members/ports.ts";
 import { ClusterError, type ClusterParts, LocalCluster } from "./local_cluster.ts";
 import { PORTS_PER_MEMBER } from "./members.ts";
-import { partsOf } from "./placed_cluster.ts";
+import { NO_WEB_PAGES, partsOf } from "./placed_cluster.ts";
 import { describeFailures, startProcesses } from "./startup.ts";
 import type { WaitOptions } from "./waiting.ts";
 
 const START_TIMEOUT_MS = 60_000;
 const PORT_COUNT = PORTS_PER_MEMBER * MEMBER_COUNT_MAX;
-/** No web page has this origin, and none can reach the members by pointing its own host name at loopback. */
-const NO_WEB_PAGES = ["--cors=http://flotilla.invalid:1", "--host-whitelist=127.0.0.1,localhost"];
 
 export interface TemporaryOptions extends WaitOptions {
   /** The path of a real etcd. Default: Flotilla's members. */

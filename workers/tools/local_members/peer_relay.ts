@@ -6,6 +6,7 @@
 // direction only, which no packet filter can do.
 
 import net from "node:net";
+import tls from "node:tls";
 import { SILENT_CONNECTION_MS } from "#core/cluster/network/peer_connections.ts";
 
 /** The link between the member and one peer. "In" is the direction towards the member. */
@@ -23,6 +24,11 @@ export interface RelayOptions {
   readonly port: number;
   /** The port on which the member really listens. */
   readonly innerPort: number;
+  /**
+   * A real etcd answers any web page on its peer port. So it listens behind a self-signed certificate, which no
+   * browser accepts, and the relay refuses the pages.
+   */
+  readonly guardsEtcd?: boolean;
   /**
    * @param peer its host and peer port; null for requests that do not name their sender, such as health
    * probes.
@@ -91,7 +97,12 @@ class Connection {
   #giveUpTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(outer: net.Socket, options: RelayOptions, onClosed: () => unknown) {
-    const inner = net.connect({ host: options.host, port: options.innerPort, noDelay: true });
+    const address = { host: options.host, port: options.innerPort };
+    const inner = options.guardsEtcd
+      ? tls.connect({ ...address, rejectUnauthorized: false })
+      : net.connect(address);
+    inner.setNoDelay(true);
+    if (options.guardsEtcd) outer.once("data", (bytes: Uint8Array) => isFromProgram(bytes) || this.destroy());
     this.#options = options;
     this.#outer = outer;
     this.#inner = inner;
@@ -159,6 +170,15 @@ class Connection {
       this.#updateTimer();
     });
   }
+}
+
+/** Whether the first request of a connection has arrived with its whole head, and not from a page. */
+function isFromProgram(bytes: Uint8Array): boolean {
+  const text = new TextDecoder().decode(bytes.subarray(0, HEAD_BYTES));
+  const head = text.slice(0, Math.max(0, text.indexOf("\r\n\r\n")));
+  // To these hosts, a browser always says which site asks.
+  return /^Host: (127\.0\.0\.1|localhost):\d+$/im.test(head) &&
+    !/^(Origin:|Sec-Fetch-Site: (?!none))/im.test(head);
 }
 
 interface Direction {

@@ -3,6 +3,8 @@
 import { CLIENT_TLS_FLAGS } from "../../deno/client/client_tls.ts";
 import type { SubcommandFlag, SubcommandFlags } from "../../deno/process/subcommand.ts";
 
+export const PEER_ADDRESS = "127.0.0.1:2480";
+
 /** Passed on to the learner, whose peer port the cluster connects to. */
 const PEER_TLS_FLAGS: readonly SubcommandFlag[] = [
   {
@@ -21,8 +23,9 @@ export const OBSERVE_FLAGS: readonly SubcommandFlag[] = [
   { name: "user", default: "", help: "root:PASSWORD, if authentication is enabled." },
   {
     name: "listen-peer-url",
-    default: "http://127.0.0.1:2480",
-    help: "Peer URL of the observer. If the members run elsewhere, use an address that they can reach.",
+    default: "",
+    help:
+      `Peer URL of the observer, which the members must reach. Default: ${PEER_ADDRESS}, with TLS if they use it.`,
   },
   { name: "listen-client-url", default: "http://127.0.0.1:2479", help: "Client URL, used by the web UI." },
   { name: "data-dir", default: "observer.flotilla", help: "Folder for the copy of the log and the keys." },

@@ -5,7 +5,8 @@ import { readdirSync, statSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { compactionCycle } from "#core/teaching/sizing/model/capacity.ts";
 import { type KeySet, keySetsOf, type Workload } from "#core/teaching/sizing/model/workload.ts";
-import { askMember, request } from "../local_cluster/gateway.ts";
+import { request } from "../local_cluster/gateway.ts";
+import { callMember } from "../local_cluster/member_calls.ts";
 import { ClusterError } from "../local_cluster/local_cluster.ts";
 
 const IN_FLIGHT_MAX = 64;
@@ -53,7 +54,7 @@ export class WorkloadRun {
     const keySets = keySetsOf(this.#workload);
     for (const [index, keySet] of keySets.entries()) await this.#load(keySet, index);
     // The size counts only what etcd has committed to its file, which hashing forces.
-    await askMember(this.#url, "/v3/maintenance/hash", {}, PATIENT);
+    await callMember(this.#url, "/v3/maintenance/hash", {}, PATIENT);
     await this.#sample();
     this.liveBytes = this.peakBytes;
 
@@ -115,7 +116,7 @@ export class WorkloadRun {
         retention !== "kubernetes" ||
         this.seconds < round.seconds + compactionCycle(this.#workload).intervalSeconds
       ) continue;
-      await askMember(this.#url, "/v3/kv/compaction", { revision: round.revision }, PATIENT);
+      await callMember(this.#url, "/v3/kv/compaction", { revision: round.revision }, PATIENT);
       round = { seconds: this.seconds, revision };
     }
   }
@@ -123,14 +124,14 @@ export class WorkloadRun {
   /** Sampling would miss the peak: the moment before the finished copy replaces the database. */
   async #defragment(): Promise<void> {
     const beforeBytes = bytesIn(this.#dataDir);
-    const { error } = await askMember(this.#url, "/v3/maintenance/defragment", {}, { timeoutMs: 600_000 });
+    const { error } = await callMember(this.#url, "/v3/maintenance/defragment", {}, { timeoutMs: 600_000 });
     this.#error ??= error ?? null;
     this.diskBytes = Math.max(this.diskBytes, beforeBytes + bytesIn(`${this.#dataDir}/member/snap/db`));
   }
 
   /** @returns the current revision. */
   async #sample(): Promise<string | undefined> {
-    const status = await askMember<Status>(this.#url, "/v3/maintenance/status", {}, PATIENT);
+    const status = await callMember<Status>(this.#url, "/v3/maintenance/status", {}, PATIENT);
     const metrics = await request(`${this.#url}/metrics`).catch(() => null);
     const resident = metrics?.content.match(/^process_resident_memory_bytes (\S+)$/m)?.[1];
     this.#error ??= status.error ?? null;
@@ -142,7 +143,7 @@ export class WorkloadRun {
   }
 
   #send(path: string, body: object): Promise<void> {
-    const sent = askMember(this.#url, path, body, PATIENT).then(({ error }) => {
+    const sent = callMember(this.#url, path, body, PATIENT).then(({ error }) => {
       this.#inFlight.delete(sent);
       if (error?.includes("database space exceeded")) this.isFull = true;
       else this.#error ??= error ?? null;

@@ -16,7 +16,10 @@ export type NoResponse = {
      * origin.
      */
     | "cors"
-    /** A page from https:// may not send requests to http:// on another machine. */
+    /** A Flotilla member has refused this page's origin, or the host name in the endpoint. */
+    | "origin"
+    | "host"
+    /** As "unreachable". Besides, the browser may block a page from https:// from using http:// on another machine. */
     | "mixed"
     /** The server that answers is not etcd. */
     | "foreign"

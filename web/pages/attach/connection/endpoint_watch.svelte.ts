@@ -75,6 +75,8 @@ export class EndpointWatch {
     options: {
       readonly isNamed: boolean;
       readonly login: Login | null;
+      /** The URL that answers for the endpoint, if that is another one. */
+      readonly base?: string | undefined;
       readonly signal: AbortSignal;
       readonly onUpdate: () => void;
       readonly onBeat: (news: TraceNews) => void;
@@ -85,7 +87,7 @@ export class EndpointWatch {
     this.#signal = AbortSignal.any([options.signal, this.#end.signal]);
     this.#onUpdate = options.onUpdate;
     this.#onBeat = options.onBeat;
-    this.gateway = new Gateway(endpoint, this.#signal, options.login);
+    this.gateway = new Gateway(endpoint, this.#signal, options.login, options.base);
     this.gateway.onAccess = (refusal) => this.loginError = refusal;
     void this.#pollStatus();
     void this.#pollMetrics();

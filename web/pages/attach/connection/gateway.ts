@@ -28,6 +28,8 @@ export class Gateway {
   /** Called with each refusal that requires a login, and with null after each successful KV request. */
   onAccess: (refusal: Refused | null) => void = () => {};
   readonly endpoint: Endpoint;
+  /** What each path is appended to: the endpoint, or a URL with a secret that stands for it. */
+  readonly base: string;
   readonly #signal: AbortSignal;
   /** When a probe last found no server, by the page's clock. */
   #probeFailedAtMs = -Infinity;
@@ -37,8 +39,9 @@ export class Gateway {
    * @param signal aborts all requests under way; later requests return silence.
    * @param login the user for the requests; null for none.
    */
-  constructor(endpoint: Endpoint, signal: AbortSignal, login: Login | null = null) {
+  constructor(endpoint: Endpoint, signal: AbortSignal, login: Login | null = null, base: string = endpoint) {
     this.endpoint = endpoint;
+    this.base = base;
     this.#signal = signal;
     this.#tokens = new TokenSource(login, ({ name, password }) => {
       const init = { method: "POST", body: JSON.stringify({ name, password }) };
@@ -90,12 +93,12 @@ export class Gateway {
     signal: AbortSignal,
   ): Promise<RequestResult<ReadableStream<Uint8Array>>> {
     try {
-      const response = await fetch(this.endpoint + path, {
+      const response = await fetch(this.base + path, {
         ...FETCH_DEFAULTS,
         ...init,
         signal: AbortSignal.any([signal, this.#signal]),
       });
-      if (!response.ok) return refusalOf(response.status, jsonOf(await readBody(response.body)));
+      if (!response.ok) return refusalOf(response.status, await readBody(response.body));
       return response.body === null
         ? { kind: "silent", why: "foreign" }
         : { kind: "ok", value: response.body };
@@ -108,9 +111,10 @@ export class Gateway {
     try {
       return await withDeadline(msMax, async (deadline) => {
         const signal = AbortSignal.any([this.#signal, deadline]);
-        const response = await fetch(this.endpoint + path, { ...FETCH_DEFAULTS, ...init, signal });
-        const json = jsonOf(await readBody(response.body));
-        if (!response.ok) return refusalOf(response.status, json);
+        const response = await fetch(this.base + path, { ...FETCH_DEFAULTS, ...init, signal });
+        const text = await readBody(response.body);
+        if (!response.ok) return refusalOf(response.status, text);
+        const json = jsonOf(text);
         return json === null ? { kind: "silent", why: "foreign" } : { kind: "ok", value: json };
       });
     } catch (error) {
@@ -127,10 +131,10 @@ export class Gateway {
     if (error instanceof TooLarge) return { kind: "silent", why: "tooLarge" };
     if (why === "TimeoutError") return { kind: "silent", why: "timeout" };
     if (why === "AbortError" || this.#signal.aborted) return { kind: "silent", why: "unreachable" };
-    if (isMixedContent(this.endpoint, globalThis.location?.protocol ?? "")) {
-      return { kind: "silent", why: "mixed" };
-    }
-    return { kind: "silent", why: await this.#probe() ? "cors" : "unreachable" };
+    if (await this.#probe()) return { kind: "silent", why: "cors" };
+    // Newer browsers allow mixed content on the local network, so it is only one possible cause.
+    const mayBeBlocked = isMixedContent(this.endpoint, globalThis.location?.protocol ?? "");
+    return { kind: "silent", why: mayBeBlocked ? "mixed" : "unreachable" };
   }
 
   async #probe(): Promise<boolean> {
@@ -139,7 +143,7 @@ export class Gateway {
       const signal = AbortSignal.any([this.#signal, AbortSignal.timeout(PROBE_MS_MAX)]);
       // In no-cors mode the browser accepts no other redirect mode than "follow".
       const init: RequestInit = { ...FETCH_DEFAULTS, redirect: "follow", mode: "no-cors", signal };
-      const seen = await fetch(`${this.endpoint}/version`, init);
+      const seen = await fetch(`${this.base}/version`, init);
       if (seen.type === "opaque") return true;
     } catch {
       // No server answers at this address.
@@ -169,9 +173,14 @@ async function readBody(body: ReadableStream<Uint8Array> | null): Promise<string
 }
 
 /** {"error": "…", "code": 14} since etcd 3.0; later releases send only `message`. */
-function refusalOf(status: number, json: Json | null): Refused | NoResponse {
+function refusalOf(status: number, text: string): Refused | NoResponse {
+  const json = jsonOf(text);
   const message = json?.["message"] ?? json?.["error"];
   if (typeof message === "string") return { kind: "refused", message, status };
+  if (status === 403 && text.includes("--cors")) return { kind: "silent", why: "origin" };
+  if (status === 421 && text.includes("--host-whitelist")) return { kind: "silent", why: "host" };
+  // A proxy answers for a member that is down.
+  if (status === 502) return { kind: "silent", why: "unreachable" };
   return status === 503 && json !== null
     ? { kind: "refused", message: JSON.stringify(json), status }
     : { kind: "silent", why: "foreign" };
