@@ -8,6 +8,7 @@ import { denoArguments } from "#workers/command/deno_arguments.js";
 import { eventually, freePorts, MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { etcdctl, tryEtcdctl } from "../support/etcdctl.ts";
 import { has } from "../support/tools.ts";
+import { askMember } from "#workers/tools/local_cluster/gateway.ts";
 import { load, PUTS } from "#workers/tools/bench/load_client.ts";
 import { ETCD_PROGRAM } from "#workers/tools/bench/peer_etcd.ts";
 
@@ -59,7 +60,7 @@ async function measureWithObserver(): Promise<number> {
     ...["--listen-client-url", `http://127.0.0.1:${clientPort}`, "--listen-peer-url", peerUrl, "--yes"],
   ]);
   await observer.printed(/Ctrl-C removes the learner/);
-  await hasCaughtUp();
+  await hasCaughtUp(`/${/secret=(\w+)/.exec(observer.output)![1]}`);
   const figure = await putsPerSecond();
   await observer.kill("SIGINT");
   return figure;
@@ -88,15 +89,22 @@ async function measureWithLearner(round: number): Promise<number> {
   return figure;
 }
 
-/** Waits until the fourth member has applied as much as the first one. */
-async function hasCaughtUp(): Promise<void> {
+/**
+ * Waits until the fourth member has applied as much as the first one.
+ * @param prefix of the paths at the fourth.
+ */
+async function hasCaughtUp(prefix = ""): Promise<void> {
   const applied = async (endpoint: string) => {
-    const { stdout } = await tryEtcdctl(endpoint, "endpoint", "status");
-    return Number(stdout.split(", ").at(-2));
+    const status = await askMember<{ raftAppliedIndex: string }>(
+      `http://${endpoint}`,
+      "/v3/maintenance/status",
+      {},
+    );
+    return Number(status.raftAppliedIndex);
   };
   await eventually(
     "a learner with all entries",
-    async () => await applied(`127.0.0.1:${clientPort}`) >= await applied(endpoints[0]!) || null,
+    async () => await applied(`127.0.0.1:${clientPort}${prefix}`) >= await applied(endpoints[0]!) || null,
   );
 }
 
