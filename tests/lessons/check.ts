@@ -48,7 +48,6 @@ for (const lesson of course.lessons) {
         printError(`lessons/${lesson.slug}: ${step.id}: the solution does not make ${id} true`);
       }
       for (const id of step.impossibleMet) printError(`lessons/${lesson.slug}: ${step.id}: ${id} came true`);
-      for (const id of step.pending) console.log(`lessons/${lesson.slug}: ${step.id}: ${id} is pending`);
     }
     const played = {
       "scenario.txt": steps.flatMap(({ setUp }) => setUp),

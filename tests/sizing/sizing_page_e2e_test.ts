@@ -33,7 +33,7 @@ browserTest(
 );
 
 browserTest(
-  "on a phone the description opens as a sheet, and old questions lead to the guide",
+  "on a phone the description opens as a sheet",
   "blank",
   async ({ page, url }) => {
     await openStill(page, `${url}#/lab?sites=3`, 390);
@@ -41,9 +41,6 @@ browserTest(
     await press(page, "Help me choose");
     await page.getByRole("dialog").getByRole("button", { name: "Use 1+1+1" }).click();
     await assertRow(page, "none", "3 ms | 5 ms | 5 ms");
-
-    await page.evaluate(() => void (location.hash = "#/lab/questions"));
-    await page.waitForURL(`${url}sizing/#kubernetes`);
   },
 );
 

@@ -22,6 +22,7 @@ import {
   queryOf,
   roundTripIn,
   roundTripsIn,
+  withTableSettings,
 } from "#web/pages/sizing/link.ts";
 import { setupHash } from "#web/pages/sizing/setup_link.ts";
 import { hashOf, parseHash } from "#web/addresses/place.ts";
@@ -100,14 +101,16 @@ Deno.test("a guess is named in the verdict, and is still a guess in a link that 
 
     assert.equal(speedAnswer(reopened, ANSWER_EN).title.split(" in A")[0], opening);
     assert.deepEqual([query.get("release"), reopened.stated.fields.release], ["3.6", undefined]);
-    assert.deepEqual(ignoredIn(query, { sites: reopened.placement.sites, isTable: false }), []);
+    assert.deepEqual(ignoredIn(query, reopened.placement.sites), []);
   }
   assert.equal(opened("sites=3&release=3.4&assumed=release").workload.release, "3.4");
 });
 
 Deno.test("the settings of a link that have no effect are listed", () => {
-  const ignored = (link: string, isTable: boolean) =>
-    ignoredIn(new URLSearchParams(link), { sites: placementOf([1, 1, 1]).sites, isTable }).join("&");
+  const ignored = (link: string, isTable: boolean) => {
+    const query = new URLSearchParams(link);
+    return ignoredIn(isTable ? withTableSettings(query) : query, placementOf([1, 1, 1]).sites).join("&");
+  };
 
   assert.equal(ignored("up=99&links=straggler&seed=7&shared=zone&groups=3", true), "links=straggler&seed=7");
   assert.equal(

@@ -308,10 +308,6 @@ Deno.test("each error in a lesson is reported with file and line", () => {
       /^en\.md:16: the action up has no sentence under ### meanwhile$/,
     ],
     [{ "lesson.txt": FILES["lesson.txt"].replace("= B", "= C") }, /^lesson\.txt:5: "C" is no answer/],
-    [
-      { "lesson.txt": FILES["lesson.txt"].replace("role candidate", "pending proxy") },
-      /^lesson\.txt:9: "proxy" is not among the lesson's needs:$/,
-    ],
     [{ "en.md": en.replace("- A: Somebody is.\n", "") }, /^en\.md:21: no answer of who for A$/],
     [{ "en.md": en.replace("### takeaway\nIt goes on.\n", "") }, /^en\.md:6: step one has no ### takeaway$/],
     [{ "en.md": en.replace("- up:", "- upp:") }, /^en\.md:15: no goal for up$/],
@@ -361,7 +357,6 @@ Deno.test("each error in a lesson's plan is reported with its line", () => {
     ["part: agreement", "step early", "1: expected part:"],
     ["minutes: 5", "minutes: few", "2: expected minutes: as a whole number"],
     ["minutes: 5", "done early: role candidate", '2: "done" before the first step'],
-    ["minutes: 5", "minutes: 5\nneeds: proxy", '1: nothing is pending for "proxy": take it out of needs:'],
     ["step one", "step One", "4: expected step <id>, in small letters"],
     ["step two", "step one", "8: there are two steps one"],
     ["step two", "stepp two", '8: "stepp" is not understood; did you mean step?'],

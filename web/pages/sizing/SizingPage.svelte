@@ -14,6 +14,7 @@ import { tick, untrack } from "svelte";
 import { MediaQuery } from "svelte/reactivity";
 import { ESSAY_PATH, plainPath, TABLE_PATH } from "../../addresses/plain.ts";
 import { getPage } from "#web/app/page.svelte.ts";
+import { withTableSettings } from "./link.ts";
 import Actions from "./description/Actions.svelte";
 import DescriptionCard from "./description/DescriptionCard.svelte";
 import DescriptionForm from "./description/DescriptionForm.svelte";
@@ -55,14 +56,13 @@ $effect.pre(() => {
   } = router.place;
   untrack(() => {
     const opened = query.has("sites") ? null : part;
-    if (query.size > 0) sizing.open(query, opened === "figures");
+    if (query.size > 0) sizing.open(opened === "figures" ? withTableSettings(query) : query);
     else sizing.ignored = [];
-    if (opened === "questions") location.replace(`${guide}#kubernetes`);
     if (opened === "figures") sizing.showsSizes = true;
     sizing.dialog = opened === "planner" ? "choose" : null;
     const question = QUESTIONS.find((question) => question === part);
     if (question) void goTo(question, false);
-    else if (part && !["questions", "figures", "planner"].includes(part)) page.reportUnknown(["lab", part]);
+    else if (part && !["figures", "planner"].includes(part)) page.reportUnknown(["lab", part]);
   });
 });
 

@@ -139,43 +139,32 @@ export function withTableSettings(query: URLSearchParams): URLSearchParams {
     : count === 2
     ? "2+1"
     : new Array(Math.min(count, SITE_COUNT_MAX)).fill(1).join("+");
-  return new URLSearchParams({
-    ...Object.fromEntries(query),
-    ...(rtt && { rtt }),
-    sites,
-    zoneUp: isShared ? query.get("groupUp") ?? "99.9" : "100",
-  });
+  const zoneUp = isShared ? query.get("groupUp") ?? "99.9" : "100";
+  const isConverted: Readonly<Record<string, boolean>> = {
+    links: ["lan", ...DISTANCES].some((name) => name === links),
+    shared: isShared || query.get("shared") === "none",
+    groups: isShared && Number(query.get("groups")) === Math.min(count, SITE_COUNT_MAX),
+    groupUp: isShared,
+  };
+  // Of a repeated parameter the first counts, so `ignoredIn` lists those that the conversion overrides.
+  const rest = [...query].filter(([name]) => isConverted[name] !== true);
+  return new URLSearchParams([...Object.entries({ ...(rtt && { rtt }), sites, zoneUp }), ...rest]);
 }
 
-/**
- * The settings of a link that have no effect, as "name=value". The form reports unreadable fields itself.
- * @param isTable the link is read by `withTableSettings`.
- */
-export function ignoredIn(
-  query: URLSearchParams,
-  { sites, isTable }: { sites: readonly Site[]; isTable: boolean },
-): string[] {
-  const isShared = isTable && /^(rack|zone)$/.test(query.get("shared") ?? "");
+/** The settings of a link that have no effect, as "name=value". The form reports unreadable fields itself. */
+export function ignoredIn(query: URLSearchParams, sites: readonly Site[]): string[] {
   const isUsed = (name: string, value: string): boolean => {
     switch (name) {
       case "rtt":
-        return isTable && query.get("links") !== "own" ? false : listedRoundTrips(value, sites).size > 0;
+        return listedRoundTrips(value, sites).size > 0;
       case "local":
         return roundTripIn(value) !== null;
       case "leader":
         return statedValue({ sites, roundTrips: new Map(), fields: { leader: value } }, name) !== null;
       case "size":
-        return !isTable && placementTextIn(query) === value;
+        return placementTextIn(query) === value;
       case "links":
-        return value === "own" || (isTable && ["lan", ...DISTANCES].includes(value));
-      case "shared":
-        return isShared || (isTable && value === "none");
-      case "groups":
-        return isShared && +value === sites.length;
-      case "groupUp":
-        return isShared;
-      case "zoneUp":
-        return !isTable;
+        return value === "own";
       default:
         return [...FIELD_NAMES, ...OTHER_PARAMETERS].includes(name);
     }

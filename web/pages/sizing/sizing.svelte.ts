@@ -8,15 +8,7 @@ import type { Part } from "#core/teaching/sizing/answers/summary.ts";
 import { describe, type Fields, usualCluster, withSites } from "#core/teaching/sizing/model/description.ts";
 import { roundTripsAfterTyping, roundTripsMeant } from "#core/teaching/sizing/model/round_trips.ts";
 import { Edits } from "#web/kit/edits.svelte.ts";
-import {
-  fieldsIn,
-  ignoredIn,
-  placementTextIn,
-  queryOf,
-  requirementsIn,
-  roundTripsIn,
-  withTableSettings,
-} from "./link.ts";
+import { fieldsIn, ignoredIn, placementTextIn, queryOf, requirementsIn, roundTripsIn } from "./link.ts";
 import { isRoundTripField, type PlacementField, type Said, withoutEdit } from "./refusals.ts";
 
 const FIRST = usualCluster();
@@ -66,9 +58,7 @@ export class Sizing {
     return { sites, comparedSites, roundTrips, fields, showsSizes };
   }
 
-  /** @param isTable the link is a released one to the table, with settings of its own. */
-  open(link: URLSearchParams, isTable: boolean): void {
-    const query = isTable ? withTableSettings(link) : link;
+  open(query: URLSearchParams): void {
     const texts = { sites: placementTextIn(query), vs: query.get("vs") ?? "" };
     for (const { field } of this.edits.refusals) this.discard(field);
     const sites = sitesIn(texts.sites ?? UNSTATED_SITES);
@@ -82,7 +72,7 @@ export class Sizing {
     this.requirements = requirementsIn(query);
     this.showsSizes = texts.sites === null;
     this.isComparing = texts.vs !== "";
-    this.ignored = ignoredIn(link, { sites: this.sites, isTable });
+    this.ignored = ignoredIn(query, this.sites);
     if (sites === null) this.typePlacement("sites", texts.sites!);
     if (this.comparedSites === null) this.typePlacement("vs", texts.vs);
     this.edits.end();

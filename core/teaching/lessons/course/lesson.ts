@@ -53,11 +53,6 @@ export interface LessonCondition {
   /** The predicate's words, as `openCondition` reads them. */
   readonly words: readonly string[];
   /**
-   * A part of the product that the condition needs and that is not built; null when the condition can become
-   * true.
-   */
-  readonly pending: string | null;
-  /**
    * Watched like any other, but nothing makes it true while the rules hold. The lesson uses it to show this.
    */
   readonly impossible: boolean;
@@ -180,8 +175,6 @@ export interface Lesson {
   readonly sizes: readonly number[];
   /** The anchor of its section in the sizing guide. */
   readonly guide: string | null;
-  /** Parts of the product that some condition needs and that are not built yet. */
-  readonly needs: readonly string[];
   readonly steps: readonly LessonStep[];
   /** The title and the question, and a description of the random events that the set-up has fixed. */
   readonly texts: Readonly<Record<Language, LessonText>>;

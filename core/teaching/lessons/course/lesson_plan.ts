@@ -32,7 +32,6 @@ const LINE_WORDS = [
   "minutes:",
   "after:",
   "guide:",
-  "needs:",
   "sizes:",
   "step",
   "predict",
@@ -62,7 +61,6 @@ export interface Plan {
   minutes: number;
   after: number | null;
   guide: string | null;
-  needs: readonly string[];
   sizes: readonly number[];
   readonly steps: PlannedStep[];
 }
@@ -80,7 +78,6 @@ export function readPlan(text: string, problems: Problem[]): Plan {
     minutes: 0,
     after: null,
     guide: null,
-    needs: [],
     sizes: [],
     steps: [],
   };
@@ -99,8 +96,7 @@ export function readPlan(text: string, problems: Problem[]): Plan {
     } else if (word === "after:") {
       plan.after = Number(rest[0]);
       if (!(Number.isInteger(plan.after) && plan.after > 0)) fail("expected after: with a lesson's number");
-    } else if (word === "needs:") plan.needs = rest.map((need) => need.replace(/,$/, ""));
-    else if (word === "guide:") plan.guide = rest.join(" ");
+    } else if (word === "guide:") plan.guide = rest.join(" ");
     else if (word === "sizes:") {
       plan.sizes = rest.map(Number);
       if (!/^[3-5]( [3-5]){1,2}$/.test(rest.join(" "))) {
@@ -121,13 +117,9 @@ export function readPlan(text: string, problems: Problem[]): Plan {
       const [id = "", ...words] = rest;
       if (!/^[a-z][a-z0-9-]*:$/.test(id)) fail("expected done <id>: <condition>");
       const impossible = words[0] === "impossible" && words.shift() !== undefined;
-      const pending = words[0] === "pending" ? words.slice(1).join(" ") : null;
-      const error = pending === null ? conditionError(words) : null;
+      const error = conditionError(words);
       if (error !== null) fail(error);
-      if (pending !== null && !plan.needs.includes(pending)) {
-        fail(`"${pending}" is not among the lesson's needs:`);
-      }
-      step.conditions.push({ id: id.slice(0, -1), words, pending, impossible });
+      step.conditions.push({ id: id.slice(0, -1), words, impossible });
     } else readStepSetting(step, [word, ...rest], fail);
   }
   checkPlan(plan, deciders, problems);
@@ -166,7 +158,7 @@ function readStepSetting(
   else step.shows = { ...step.shows, ...readLayer(rest, fail) };
 }
 
-/** Reports missing fields, unknown condition ids and unused `needs:`. */
+/** Reports missing fields and unknown condition ids. */
 function checkPlan(plan: Plan, deciders: readonly Decider[], problems: Problem[]): void {
   if (plan.part === "") problems.push({ line: 1, message: "expected part:" });
   if (plan.minutes === 0) problems.push({ line: 1, message: "expected minutes:" });
@@ -179,12 +171,6 @@ function checkPlan(plan: Plan, deciders: readonly Decider[], problems: Problem[]
   for (const step of plan.steps) {
     const message = step.moves && freeStepError(step);
     if (message) problems.push({ line: 1, message: `step ${step.id} has moves, so ${message}` });
-  }
-  for (const need of plan.needs) {
-    const isUsed = plan.steps.some(({ conditions }) => conditions.some(({ pending }) => pending === need));
-    if (!isUsed) {
-      problems.push({ line: 1, message: `nothing is pending for "${need}": take it out of needs:` });
-    }
   }
 }
 

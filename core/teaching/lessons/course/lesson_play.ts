@@ -18,7 +18,6 @@ export interface PlayedLessonStep {
   readonly unmet: readonly string[];
   /** Conditions that became true although they are marked as impossible. */
   readonly impossibleMet: readonly string[];
-  readonly pending: readonly string[];
   /** The event that decides each prediction; null where only the text can decide it. */
   readonly decidedAt: Readonly<Record<string, number | null>>;
 }
@@ -49,10 +48,9 @@ export function playLesson(
       setUp,
       solution,
       metBefore,
-      unmet: checklist.filter(({ met, pending, impossible }) => !met && pending === null && !impossible)
+      unmet: checklist.filter(({ met, impossible }) => !met && !impossible)
         .map(({ id }) => id),
       impossibleMet: checklist.filter(({ met, impossible }) => met && impossible).map(({ id }) => id),
-      pending: checklist.filter(({ pending }) => pending !== null).map(({ id }) => id),
       decidedAt: Object.fromEntries(
         run.reveals().map(({ prediction, decidedAt }) => [prediction, decidedAt]),
       ),

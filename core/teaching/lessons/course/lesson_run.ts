@@ -33,8 +33,6 @@ export interface ChecklistItem {
    * show.
    */
   readonly note: string;
-  /** The missing part of the product that it needs; null when it can become true. */
-  readonly pending: string | null;
   readonly impossible: boolean;
 }
 
@@ -237,12 +235,11 @@ export class LessonRun {
   }
 
   checklist(): readonly ChecklistItem[] {
-    return (this.step?.conditions ?? []).map(({ id, pending, impossible }) => ({
+    return (this.step?.conditions ?? []).map(({ id, impossible }) => ({
       id,
       met: this.#decidedAt.has(id),
       decidedAt: this.#decidedAt.get(id) ?? null,
       note: this.#notes.get(id) ?? "",
-      pending,
       impossible,
     }));
   }
@@ -280,17 +277,15 @@ export class LessonRun {
     this.#isGoalOpen = false;
     this.#hasStrayed = false;
     this.#monitors = new Map();
-    for (const { id, words, pending } of this.step?.conditions ?? []) {
-      if (pending === null && !this.#decidedAt.has(id)) this.#monitors.set(id, openCondition(words));
+    for (const { id, words } of this.step?.conditions ?? []) {
+      if (!this.#decidedAt.has(id)) this.#monitors.set(id, openCondition(words));
     }
   }
 
   /** A reader who finds another way to meet the conditions need not reach the goals. */
   #maybeReveal(): void {
     if (this.phase !== "running" || this.#isGoalOpen || this.step!.moves !== null) return;
-    const possible = this.step!.conditions.filter(({ pending, impossible }) =>
-      pending === null && !impossible
-    );
+    const possible = this.step!.conditions.filter(({ impossible }) => !impossible);
     const isOver = this.goal === null || (this.#hasStrayed && possible.length > 0);
     this.#revealed = isOver && possible.every(({ id }) => this.#decidedAt.has(id));
   }
