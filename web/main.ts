@@ -7,9 +7,11 @@ import { start } from "./start/start.ts";
 import { isEmbedded } from "./addresses/embed.ts";
 import { openOwnCluster } from "./watch/state/own_cluster/open.ts";
 import { startAnnouncer } from "./kit/announcer.ts";
+import { guardSecondClicks } from "./kit/second_click.ts";
 import { keepFocus } from "./kit/focus_keeper.ts";
 
 addEventListener("keydown", keepImeKeys, { capture: true });
+guardSecondClicks();
 keepTranslationsCurrent();
 keepFocus();
 startAnnouncer();

@@ -13,8 +13,8 @@ export async function reloadWhenStored(page: Page, place: RecordPlace): Promise<
         request.onerror = () => reject(request.error);
       });
     const opened = await resultOf(indexedDB.open(database));
-    // A transaction waits for those that began to write before it.
-    await resultOf(opened.transaction(table).objectStore(table).count());
+    // A transaction waits for those that began to write before it. The page begins its next write only then.
+    for (let turn = 0; turn < 3; turn++) await resultOf(opened.transaction(table).objectStore(table).count());
     opened.close();
   }, place);
   await page.reload();

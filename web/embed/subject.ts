@@ -99,20 +99,18 @@ async function openStep(session: Session, name: string, step: string | null): Pr
     { course },
     { embedStepOf, lessonNamed, stepIndexOf },
     { LessonSession },
-    { CourseProgress },
   ] = await Promise
     .all([
       import("#core/teaching/lessons/mod.ts"),
       import("virtual:lessons"),
       import("../addresses/lessons.ts"),
       import("../pages/lessons/lesson_session.svelte.ts"),
-      import("../pages/lessons/progress.svelte.ts"),
     ]);
   const lesson = lessonNamed(course.lessons, name);
   if (lesson === null) throw new Failure(TAB_REASONS.noLesson(name));
   const stepIndex = stepIndexOf(lesson, step ?? embedStepOf(lesson));
   if (stepIndex === null) throw new Failure(TAB_REASONS.noLesson(`${name}/${step}`));
-  const lessonSession = new LessonSession(lesson, session, new CourseProgress());
+  const lessonSession = new LessonSession(lesson, session, null);
   lessonSession.enter(session.page.router.scope.signal);
   lessonSession.begin(stepIndex);
   const { language } = session.page;

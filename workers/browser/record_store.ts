@@ -1,61 +1,77 @@
 /// <reference lib="dom" />
-// Stores records of a visitor in this browser, each under a key, in a small database of their own.
+// Stores records of a visitor in this browser, each under a key, in a small database that all tabs share.
 
 import { type IDBPDatabase, openDB } from "idb";
 import { describeStorageError } from "./disk/indexeddb_disk.ts";
 import { askToKeep } from "./keep_storage.ts";
 import { openedInTime, withStorageDeadline } from "./deadline.ts";
-import { Failure, type Reason } from "#core/base/reason.ts";
+import { Failure } from "#core/base/reason.ts";
 
-/** The store for lesson progress. */
-export const PROGRESS = { database: "flotilla-learn", table: "progress" } as const;
-/** The store for the student's code. */
-export const CODE = { database: "flotilla-write", table: "code" } as const;
+/** The store for the progress in the lessons, the exam and the gallery. */
+export const PROGRESS = { database: "flotilla-learn", table: "progress", durability: "default" } as const;
+/** The store for the student's code. A write is complete only when it is on the disk. */
+export const CODE = { database: "flotilla-write", table: "code", durability: "strict" } as const;
 export type RecordPlace = typeof PROGRESS | typeof CODE;
 
-/** Highest number of records that are read: lessons, exercises, and whatever later versions add. */
-const RECORD_COUNT_MAX = 200;
-
-export type OpenedRecords =
-  | { readonly kind: "open"; readonly store: RecordStore; readonly records: ReadonlyMap<string, unknown> }
-  /** `why` is a clause in plain words. */
-  | { readonly kind: "failed"; readonly why: Reason };
-
+/** Every method rejects with a `Failure` that gives the reason in plain words. */
 export class RecordStore {
-  readonly #database: IDBPDatabase;
-  readonly #table: string;
+  readonly #place: RecordPlace;
+  #database: IDBPDatabase | null = null;
 
-  static async open({ database: name, table }: RecordPlace): Promise<OpenedRecords> {
-    try {
-      const database = await openedInTime(openDB(name, 1, {
-        upgrade: (fresh) => {
-          fresh.createObjectStore(table);
-        },
-        blocking: (_current, _blocked, event) => (event.target as IDBDatabase).close(),
-      }));
-      const { store } = database.transaction(table);
-      const [keys, values] = await withStorageDeadline(
-        Promise.all([store.getAllKeys(null, RECORD_COUNT_MAX), store.getAll(null, RECORD_COUNT_MAX)]),
-      );
-      const records = new Map<string, unknown>(keys.map((key, at) => [String(key), values[at]]));
-      return { kind: "open", store: new RecordStore(database, table), records };
-    } catch (error) {
-      return { kind: "failed", why: describeStorageError(error) };
-    }
+  constructor(place: RecordPlace) {
+    this.#place = place;
   }
 
-  private constructor(database: IDBPDatabase, table: string) {
-    this.#database = database;
-    this.#table = table;
+  readAll(): Promise<ReadonlyMap<string, unknown>> {
+    return this.#use(async (database) => {
+      const { store } = database.transaction(this.#place.table);
+      const [keys, values] = await withStorageDeadline(Promise.all([store.getAllKeys(), store.getAll()]));
+      return new Map(keys.map((key, at) => [String(key), values[at]]));
+    });
   }
 
-  /** Rejects with the reason when the browser cannot store it. */
-  async save(key: string, record: unknown): Promise<void> {
-    try {
-      await withStorageDeadline(this.#database.put(this.#table, record, key));
-    } catch (error) {
-      throw new Failure(describeStorageError(error));
-    }
+  /** Reads a record and writes what `change` makes of it in one transaction, so no other tab writes in between. */
+  async update<T>(key: string, change: (stored: unknown) => T): Promise<T> {
+    const { table, durability } = this.#place;
+    const record = await this.#use(async (database) => {
+      const transaction = database.transaction(table, "readwrite", { durability });
+      let isAbandoned = false;
+      const write = async () => {
+        const stored = await transaction.store.get(key);
+        if (isAbandoned) return;
+        const changed = change(stored);
+        await transaction.store.put(changed, key);
+        return changed;
+      };
+      // The caller repeats a write that has missed its deadline, so this one must not happen as well.
+      const [changed] = await withStorageDeadline(Promise.all([write(), transaction.done]))
+        .finally(() => isAbandoned = true);
+      return changed!;
+    });
     void askToKeep();
+    return record;
+  }
+
+  /** After a failure, the next use connects again: the browser closes connections, as when it clears a site. */
+  async #use<T>(work: (database: IDBPDatabase) => Promise<T>): Promise<T> {
+    try {
+      return await work(this.#database ??= await this.#connect());
+    } catch (error) {
+      this.#disconnect();
+      throw error instanceof Failure ? error : new Failure(describeStorageError(error));
+    }
+  }
+
+  #connect(): Promise<IDBPDatabase> {
+    return openedInTime(openDB(this.#place.database, 1, {
+      upgrade: (fresh) => void fresh.createObjectStore(this.#place.table),
+      blocking: () => this.#disconnect(),
+      terminated: () => this.#disconnect(),
+    }));
+  }
+
+  #disconnect(): void {
+    this.#database?.close();
+    this.#database = null;
   }
 }

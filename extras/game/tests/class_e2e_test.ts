@@ -107,3 +107,57 @@ browserTest(
     }
   },
 );
+
+browserTest("a double click on a button of the projector does one thing", "blank", async ({ complaints }) => {
+  const site = await buildSite("site");
+  const { relay, projectorUrl, close } = await openClass({
+    site: readSite(site),
+    host: "127.0.0.1",
+    port: 0,
+  });
+  const laptop = await newVisitor({ viewport: { width: 1920, height: 1080 } });
+  try {
+    const projector = await laptop.newPage();
+    listenForComplaints(projector, complaints);
+    await projector.goto(projectorUrl);
+    await projector.locator("[data-code]").waitFor();
+    const phones = await Promise.all(Array.from({ length: 10 }, () => FakePhone.join(relay, "left")));
+    for (const phone of phones) phone.onQuestion = () => void phone.answer(true);
+    await projector.locator("[data-phones='10']").waitFor();
+    const clicks = await projector.evaluateHandle(() => {
+      const clicks = { count: 0 };
+      const count = ({ target }: Event) =>
+        clicks.count += Number((target as Element).closest("button, a") !== null);
+      document.addEventListener("click", count, true);
+      return clicks;
+    });
+    /** @param count the clicks that reach a control. */
+    const doubleClick = async (selector: string, count = 1) => {
+      await clicks.evaluate((clicks) => clicks.count = 0);
+      await projector.locator(selector).first().dblclick({ delay: 65 });
+      assert.equal(await clicks.evaluate(({ count }) => count), count, selector);
+    };
+    const each = async (...names: readonly string[]) => {
+      for (const name of names) await doubleClick(`[data-do=${name}]`);
+    };
+
+    await doubleClick("[data-round=missing-write]");
+    await each("again");
+    await projector.locator("[data-over]").waitFor();
+    await each("discuss", "step", "step", "story");
+    await doubleClick("[data-line=answer]");
+    await doubleClick("footer button");
+    // Turning pages is meant to be repeated.
+    await doubleClick("[data-do=turn]", 2);
+    await each("back", "discuss", "step");
+    for (const phone of phones) phone.onQuestion = () => {};
+    await each("askAgain", "closePoll", "back", "next", "stopWaiting", "rounds");
+    await doubleClick("[data-round=open]");
+    await doubleClick("[data-cluster]");
+    await each("cut", "cut", "slow", "slow", "stopPhones", "stopLeaders", "discuss", "back");
+  } finally {
+    await laptop.close();
+    close();
+    await Deno.remove(site, { recursive: true });
+  }
+});

@@ -71,17 +71,20 @@ Deno.test("a link whose code would unfold to gigabytes is refused", async () => 
   assert.deepEqual(await readCodeQuery(query), { kind: "broken" });
 });
 
-Deno.test("stored code is read in the first format, and a record of another shape is left alone", () => {
+Deno.test("stored code of format 1 opens whole, and a record of another shape is left alone", () => {
   const record = { format: 1, code: CODE, done: true } as const;
+  const read = { format: 2, code: CODE, kind: "typed", atMs: null, done: true, parts: [], earlier: [] };
 
-  assert.deepEqual(asCodeRecord(record), record);
+  assert.deepEqual(asCodeRecord(record), read);
   assert.deepEqual(asCodeRecord({ ...record, parts: ["a"], before: "old" }), {
-    ...record,
+    ...read,
     parts: ["a"],
-    before: "old",
+    earlier: [{ code: "old", kind: "typed", atMs: null }],
   });
+  const pasted = "x".repeat(CODE_LENGTH_MAX + 1);
+  assert.equal(asCodeRecord({ ...record, code: pasted })?.code, pasted);
   for (
-    const other of [null, "text", { ...record, format: 2 }, { ...record, code: 7 }, {
+    const other of [null, "text", { ...record, format: 3 }, { ...record, code: 7 }, {
       ...record,
       done: "yes",
     }]

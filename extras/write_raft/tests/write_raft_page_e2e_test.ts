@@ -148,6 +148,18 @@ browserTest(
     await page.locator("[data-test=minority][data-state=held]").waitFor();
     assert.deepEqual(await faultsOf(page), []);
 
+    // An earlier stage's run takes nothing away, and its verdict stays with that stage.
+    await page.locator("[data-next]").click();
+    await expect(page.locator("[data-answer]")).toHaveCount(0);
+    await page.locator("[data-act=run-code]").click();
+    await page.locator("[data-answer=held]").waitFor();
+    const passedCount = await page.locator("[data-test][data-state=held]").count();
+    await page.goBack();
+    await expect(page.locator("[data-answer]")).toHaveCount(0);
+    await page.locator("[data-act=run-code]").click();
+    await page.locator("[data-answer=held]").waitFor();
+    await expect(page.locator("[data-test][data-state=held]")).toHaveCount(passedCount);
+
     await page.locator("[data-own]").click();
     await page.evaluate(() => flotilla.speed(1));
     await page.locator("[data-role=leader]").first().waitFor();
@@ -157,6 +169,61 @@ browserTest(
     assert.deepEqual(await faultsOf(page), []);
   },
 );
+
+browserTest(
+  "two tabs share their code, and what is replaced can be taken back",
+  "blank",
+  async ({ page, url }) => {
+    const address = `${url}#/write/who-gets-my-vote`, other = await page.context().newPage();
+    for (const tab of [page, other]) await tab.goto(address);
+    await other.locator(".cm-content").waitFor();
+    await page.locator(".cm-content").click();
+    await page.keyboard.press("Control+A");
+    await page.keyboard.insertText(RIGHT);
+    await page.locator("[data-act=run-code]").dblclick();
+    await page.locator("[data-answer=held]").waitFor();
+    await other.locator("[data-done='1']").waitFor();
+    await other.locator(".cm-content").getByText("votedFor === null").waitFor();
+
+    await other.locator("[data-act=start-over]").click();
+    await page.locator(".cm-content").getByText("return true").waitFor();
+    await expect(page.locator("[data-answer]"), "the verdict goes with its code").toHaveCount(0);
+    for (const friend of ["first", "second"]) {
+      await other.goto(`${address}?${await codeQuery(`// ${friend} friend`)}`);
+      await other.locator("[data-origin=link]").waitFor();
+      await other.locator("[data-act=run-code]").click();
+      await other.locator("[data-answer=fails]").waitFor();
+    }
+
+    await reloadWhenStored(page, CODE);
+    await page.getByRole("button", { name: writeEn.earlier(2) }).click();
+    assert.deepEqual(await faultsOf(page), []);
+    await page.locator("[data-version=typed]").getByRole("button", { name: writeEn.restore }).click();
+    await other.locator(".cm-content").getByText("votedFor === null").waitFor();
+    await other.close();
+  },
+);
+
+browserTest("a failed save shows at the editor, until it has worked", "blank", async ({ page, url }) => {
+  await page.goto(`${url}#/write/who-gets-my-vote`);
+  await page.locator(".cm-content").click();
+  const working = await page.evaluateHandle(() => {
+    const { put } = IDBObjectStore.prototype;
+    IDBObjectStore.prototype.put = () => {
+      throw new DOMException("", "QuotaExceededError");
+    };
+    return put;
+  });
+
+  await page.keyboard.insertText("/* mine */");
+
+  await page.locator("[data-not-kept]").waitFor();
+  await working.evaluate((put) => void (IDBObjectStore.prototype.put = put));
+  await page.locator("[data-not-kept]").getByRole("button").click();
+  await page.locator("[data-not-kept]").waitFor({ state: "detached" });
+  await page.reload();
+  await page.locator(".cm-content").getByText("/* mine */").waitFor();
+});
 
 /** Presses Tab until an element has the focus that the selector names. */
 async function tabTo(page: Page, selector: string): Promise<void> {

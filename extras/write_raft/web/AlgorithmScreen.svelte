@@ -54,21 +54,17 @@ const next = $derived(
     : { href: writeHash(OWN_CLUSTER), title: text.ownRun },
 );
 const searcher = searcherFor(
-  (source) => {
-    // Earlier results belong to different code.
-    savedCode.save(WHOLE, { parts: [] });
-    return { kind: "whole", source, stage: milestone };
-  },
-  (tests) => savedCode.save(WHOLE, { parts: [...new Set([...held, ...tests])] }),
+  (source) => ({ kind: "whole", source, stage: milestone }),
+  (parts) => savedCode.pass(WHOLE, { parts }),
 );
 
-function keep(verdict: SolutionVerdict): void {
-  failed = testOf(verdict);
-  if (verdict.kind !== "held") return;
+function keep(verdict: SolutionVerdict | null): void {
+  failed = verdict && testOf(verdict);
+  if (verdict?.kind !== "held") return;
   const parts = MILESTONES.filter(({ number }) => number <= milestone).flatMap(({ tests }) =>
     tests.map(({ key }) => key),
   );
-  savedCode.save(WHOLE, { parts, done: milestone === 4 });
+  savedCode.pass(WHOLE, { parts, done: milestone === 4 });
 }
 
 function testOf(verdict: SolutionVerdict): TestKey | null {
@@ -107,6 +103,7 @@ async function watch(test: TestKey, show: (run: ShownRun) => void): Promise<void
 <Workbench
   wide
   subject={{ key: WHOLE, start }}
+  stage={milestone}
   name="raft"
   {searcher}
   names={wholeNames(language)}

@@ -11,8 +11,14 @@ const error = $derived.by(() => {
     ? text[error.kind](error.name)
     : text[error.kind];
 });
-const canRestore = $derived(draft.own !== null && draft.own !== draft.code);
+const own = $derived(draft.own);
 </script>
+
+{#snippet back()}
+  {#if own}<button type="button" class="in-text nowrap" onclick={() => draft.restore(own)}>
+      {text.mine}
+    </button>{/if}
+{/snippet}
 
 {#if draft.startedOver}<p class="back sub mb-6 r">
     {text.startedOver}
@@ -24,14 +30,10 @@ const canRestore = $derived(draft.own !== null && draft.own !== draft.code);
 {#if draft.origin.kind !== "own"}
   <p class="warn mb-12" role="alert" data-origin={draft.origin.kind}>
     {draft.origin.kind === "link" ? text.fromLink : text.fromFile(draft.origin.name)}
-    {#if canRestore}<button type="button" class="in-text nowrap" onclick={() => draft.restoreOwn()}>
-        {text.mine}
-      </button>{/if}
+    {@render back()}
   </p>
-{:else if canRestore && !draft.startedOver}
-  <p class="back mb-6 r">
-    <button type="button" class="in-text nowrap" onclick={() => draft.restoreOwn()}>{text.mine}</button>
-  </p>
+{:else if own && !draft.startedOver}
+  <p class="back mb-6 r">{@render back()}</p>
 {/if}
 
 <style>

@@ -49,8 +49,8 @@ const searcher = untrack(() => {
   return searcherFor((source) => ({ kind: "rule", decision, functionName, source }));
 });
 
-function keep(verdict: SolutionVerdict): void {
-  if (isSolved(verdict)) savedCode.save(exercise.key, { done: true });
+function keep(verdict: SolutionVerdict | null): void {
+  if (verdict !== null && isSolved(verdict)) savedCode.pass(exercise.key, { done: true });
 }
 </script>
 

@@ -48,9 +48,6 @@ progress {
 }
 @media (max-width: 959.9px) {
   footer {
-    position: sticky;
-    bottom: 0;
-    z-index: 4;
     border-top-color: var(--line-strong);
   }
 }

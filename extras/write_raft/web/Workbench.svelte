@@ -1,7 +1,7 @@
 <script lang="ts">
 // The layout shared by the exercises and the whole algorithm: the editor and its verdict on the left, and a
 // reference panel or the failing run on the right.
-import { onDestroy, type Snippet, tick, untrack } from "svelte";
+import { type Snippet, tick, untrack } from "svelte";
 import {
   type ExerciseArgument,
   hintText,
@@ -18,6 +18,7 @@ import CodeOriginNote from "./CodeOriginNote.svelte";
 import CodeTools from "./CodeTools.svelte";
 import { Draft, type Subject } from "./draft.svelte.ts";
 import type { KnownName } from "./editor.ts";
+import EarlierVersions from "./EarlierVersions.svelte";
 import FailsAnswer from "./FailsAnswer.svelte";
 import HeldAnswer from "./HeldAnswer.svelte";
 import type { SavedCode } from "./saved_code.svelte.ts";
@@ -30,6 +31,8 @@ import type { StageHandle } from "#web/watch/state/stage_lock.svelte.ts";
 
 interface Props {
   readonly subject: Subject;
+  /** Which of the subject's stages the code is checked for. */
+  readonly stage?: number;
   /** The name of the function or file. */
   readonly name: string;
   readonly searcher: Searcher;
@@ -49,10 +52,12 @@ interface Props {
   readonly sheetName: string;
   /** Describes a failure other than an invariant violation. */
   explain?(found: ViolationVerdict): { readonly title: string | null; readonly message: string | null };
-  onverdict(verdict: SolutionVerdict): void;
+  /** Null when the verdict goes. */
+  onverdict(verdict: SolutionVerdict | null): void;
 }
 let {
   subject,
+  stage: checkedStage,
   name,
   searcher,
   names,
@@ -79,7 +84,13 @@ const editorWords = $derived({ label: text.editor(name), empty: text.empty });
 
 const trial = new Trial(untrack(() => searcher));
 const draft = untrack(
-  () => new Draft(subject, savedCode, { known: names, text: editorWords, onRun: () => page.act(run()) }),
+  () =>
+    new Draft(subject, savedCode, {
+      known: names,
+      text: editorWords,
+      onRun: () => page.act(run()),
+      onReplaced: dropVerdict,
+    }),
 );
 let watched: WatchedRun | null = $state.raw(null);
 let handle: StageHandle | null = null;
@@ -92,6 +103,8 @@ const follows = $derived.by(
       page.text,
     ) ?? [],
 );
+
+const isEdited = $derived(trial.verdict !== null && trial.code !== draft.code);
 
 /** The answer in a few words, for screen readers. */
 const announcement = $derived.by(() => {
@@ -127,7 +140,17 @@ $effect(() => {
   const timer = setTimeout(() => page.act(markSyntax()), PAUSE_MS);
   return () => clearTimeout(timer);
 });
-onDestroy(() => trial.stop());
+$effect(() => {
+  void checkedStage;
+  return () => untrack(dropVerdict);
+});
+
+/** A verdict is about one text and one stage, and so is a search that is under way. */
+function dropVerdict(): void {
+  trial.discard();
+  leaveStage();
+  onverdict(null);
+}
 
 async function run(): Promise<void> {
   if (trial.progress !== null) return;
@@ -181,7 +204,10 @@ function press(event: KeyboardEvent): void {
       <CodeOriginNote {draft} {text} />
       <CodeEditor {draft} note="tab-note" />
       <CodeTools {draft} {name} {text} />
+      <EarlierVersions {draft} {text} />
       <div class="answers" bind:this={answer}>
+        <!-- A student corrects the code beside its failure, so only a pass goes with the first edit. -->
+        {#if isEdited}<p class="sub mb-8" data-edited>{text.edited}</p>{/if}
         {#if trial.verdict?.kind === "breaks"}
           {@const found = trial.verdict}
           <BreaksAnswer
@@ -196,7 +222,10 @@ function press(event: KeyboardEvent): void {
             strings={page.text}
             onseek={(atMs) => page.act(player.seek(atMs))}
             onwatch={() => page.act(watch(found))} />
-        {:else if trial.verdict?.kind === "held"}<HeldAnswer answer={trial.verdict} {text} {next} />
+        {:else if trial.verdict?.kind === "held" && !isEdited}<HeldAnswer
+            answer={trial.verdict}
+            {text}
+            {next} />
         {:else if trial.verdict?.kind === "fails"}<FailsAnswer
             answer={trial.verdict}
             hint={hintText(trial.verdict.hint, mistakes, language)}
@@ -209,7 +238,15 @@ function press(event: KeyboardEvent): void {
       </div>
     </div>
     <p class="visually-hidden" role="status">{announcement}</p>
-    <SearchBar {trial} {text} onrun={() => page.act(run())} onstartover={() => draft.startOver()} />
+    <div class="foot on-panel">
+      {#if savedCode.error}<p class="warn" role="alert" data-not-kept>
+          {text.notKept(page.text.reason(savedCode.error))}
+          <button type="button" class="in-text nowrap" onclick={() => savedCode.retry()}>
+            {page.text.error.again}
+          </button>
+        </p>{/if}
+      <SearchBar {trial} {text} onrun={() => page.act(run())} onstartover={() => draft.startOver()} />
+    </div>
   </section>
   <section class="side region headed relative" aria-label={text.side}>
     {#if watched && !page.narrow}
@@ -250,6 +287,10 @@ main {
   margin-top: var(--s-16);
   scroll-margin-top: 46dvh;
 }
+.foot .warn {
+  border-radius: 0;
+  padding-inline: var(--s-24);
+}
 .side > :global(:last-child) {
   grid-row: 2;
   min-height: 0;
@@ -282,6 +323,11 @@ main {
   .draft {
     display: block;
     border: 0;
+  }
+  .foot {
+    position: sticky;
+    bottom: 0;
+    z-index: 4;
   }
   .body {
     overflow: visible;

@@ -1,6 +1,6 @@
-// The code of one exercise on the page: its text with its history, and where it came from. Code from a link
-// or a file replaces the visitor's own only when the visitor changes or runs it, and the own code can be
-// brought back.
+// The code of one exercise on the page: its text with its history, and where it came from. The editor follows the
+// stored code, which another tab may change. Code from a link or a file is only shown, until the visitor changes or
+// runs it.
 
 import { undo } from "@codemirror/commands";
 import type { EditorState, TransactionSpec } from "@codemirror/state";
@@ -8,10 +8,12 @@ import type { EditorView } from "@codemirror/view";
 import { readCode } from "../jobs/code_file.ts";
 import { readCodeQuery } from "./code_link.ts";
 import { type CodeMark, marked, type MarkLayer } from "./code_marks.ts";
+import type { CodeKind, CodeVersion } from "./code_record.ts";
 import {
   type EditorEvents,
   editorState,
   type EditorWords,
+  followed,
   type KnownName,
   relabeledEditor,
   replaced,
@@ -36,6 +38,14 @@ export type CodeError =
   | { readonly kind: "linkBroken" | "linkNewer" }
   | { readonly kind: "noText" | "tooLong"; readonly name: string };
 
+interface DraftEditor {
+  readonly known: readonly KnownName[];
+  readonly text: EditorWords;
+  onRun(): void;
+  /** Other code has taken the place of the text, as opposed to an edit of it here. */
+  onReplaced(): void;
+}
+
 const OWN: CodeOrigin = { kind: "own" };
 
 export class Draft {
@@ -48,6 +58,7 @@ export class Draft {
   /** "Start over" was the last change. */
   startedOver = $state(false);
   readonly #savedCode: SavedCode;
+  readonly #onReplaced: () => void;
   #state: EditorState;
   #view: EditorView | null = null;
   /** The change comes from this class, not from the keyboard. */
@@ -56,20 +67,34 @@ export class Draft {
   constructor(
     subject: Subject,
     savedCode: SavedCode,
-    editor: { readonly known: readonly KnownName[]; readonly text: EditorWords; onRun(): void },
+    editor: DraftEditor,
   ) {
     // An empty last line looks like a part of the task.
     this.subject = { ...subject, start: subject.start.trimEnd() };
     this.#savedCode = savedCode;
-    this.code = savedCode.records.get(subject.key)?.code ?? this.subject.start;
-    const events: EditorEvents = { onChange: (code) => this.#changed(code), onRun: () => editor.onRun() };
+    this.#onReplaced = editor.onReplaced;
+    this.code = this.#storedCode;
+    const events: EditorEvents = {
+      onChange: (code, isWhole) => this.#changed(code, isWhole),
+      onRun: () => editor.onRun(),
+    };
     this.#state = editorState(this.code, { ...editor, events });
   }
 
-  /** The visitor's own code, if code from a link or file is hiding it or has replaced it. */
-  get own(): string | null {
+  /** The versions that were replaced, the latest first. */
+  get earlier(): readonly CodeVersion[] {
+    const versions = this.#savedCode.records.get(this.subject.key)?.earlier ?? [];
+    return versions.filter(({ code }) => code !== this.subject.start);
+  }
+
+  /** What "Back to my code" brings: the latest typed code, while the editor shows any other. */
+  get own(): CodeVersion | null {
     const record = this.#savedCode.records.get(this.subject.key);
-    return this.origin.kind === "own" ? record?.before ?? null : record?.code ?? this.subject.start;
+    const typed = [...record ? [record] : [], ...this.earlier].find(({ kind }) => kind === "typed");
+    const starter = { code: this.subject.start, kind: "starter", atMs: null } as const;
+    const isReceived = this.origin.kind !== "own" || record?.kind === "received";
+    const own = typed ?? (isReceived ? starter : null);
+    return own?.code === this.code ? null : own;
   }
 
   /**
@@ -78,7 +103,10 @@ export class Draft {
    */
   attach(make: (state: EditorState) => EditorView): () => void {
     const view = this.#view = make(this.#state);
+    const unsubscribe = this.#savedCode.subscribe(() => this.#follow());
+    this.#follow();
     return () => {
+      unsubscribe();
       this.#state = view.state;
       this.#view = null;
       view.destroy();
@@ -123,36 +151,21 @@ export class Draft {
     this.origin = origin;
   }
 
-  /** Makes the code that is shown the visitor's own. Called before it runs. */
+  /** Stores the code that is shown, if it came from elsewhere. Called before it runs. */
   adopt(): void {
     this.touched = true;
-    if (this.origin.kind === "own") {
-      // Results are stored beside the code that they belong to, also where it was not changed.
-      if (!this.#savedCode.records.has(this.subject.key)) {
-        this.#savedCode.save(this.subject.key, { code: this.code });
-      }
-      return;
-    }
-    const before = this.own;
-    this.origin = OWN;
-    this.#savedCode.save(this.subject.key, { code: this.code, ...(before === null ? {} : { before }) });
+    if (this.origin.kind === "own") this.#savedCode.begin(this.subject.key, this.subject.start);
+    else this.#store("received", null);
   }
 
-  /** Brings the own code back that was replaced by code from a link or a file. */
-  restoreOwn(): void {
-    const { own } = this;
-    if (own === null) return;
-    this.touched = true;
-    this.#replace(own);
-    this.origin = OWN;
-    this.#savedCode.save(this.subject.key, { code: own, before: undefined });
+  /** Takes a version back. The present code becomes an earlier version in its turn. */
+  restore({ code, kind }: CodeVersion): void {
+    this.#replace(code);
+    this.#store(kind, null);
   }
 
-  /** The code that the exercise begins with. One undo brings the present code back. */
   startOver(): void {
-    this.adopt();
-    this.#replace(this.subject.start);
-    this.#savedCode.save(this.subject.key, { code: this.subject.start });
+    this.restore({ code: this.subject.start, kind: "starter", atMs: null });
     this.startedOver = true;
   }
 
@@ -165,19 +178,40 @@ export class Draft {
     return this.#view?.state ?? this.#state;
   }
 
-  #replace(code: string): void {
-    this.#isReplacing = true;
-    this.#dispatch(replaced(this.#present, code));
-    this.#isReplacing = false;
-    this.code = code;
+  get #storedCode(): string {
+    return this.#savedCode.records.get(this.subject.key)?.code ?? this.subject.start;
   }
 
-  #changed(code: string): void {
+  #follow(): void {
+    const code = this.#storedCode;
+    if (this.origin.kind === "own" && code !== this.code) this.#replace(code, followed);
+  }
+
+  #replace(code: string, transaction: typeof followed = replaced): void {
+    const isOther = code !== this.code;
+    this.#isReplacing = true;
+    this.#dispatch(transaction(this.#present, code));
+    this.#isReplacing = false;
     this.code = code;
     this.startedOver = false;
+    if (isOther) this.#onReplaced();
+  }
+
+  /** @param isWhole nothing is left of the text, as after pasting over all of it, or undoing a replacement. */
+  #changed(code: string, isWhole: boolean): void {
     if (this.#isReplacing) return;
-    this.adopt();
-    this.#savedCode.save(this.subject.key, { code });
+    const edited = isWhole || this.origin.kind !== "own" ? null : this.code;
+    this.code = code;
+    this.startedOver = false;
+    this.#store("typed", edited);
+    if (isWhole) this.#onReplaced();
+  }
+
+  #store(kind: CodeKind, edited: string | null): void {
+    const { code, subject: { key, start } } = this;
+    this.touched = true;
+    this.origin = OWN;
+    this.#savedCode.write(key, { code, kind: code === start ? "starter" : kind, atMs: Date.now() }, edited);
   }
 
   #dispatch(spec: TransactionSpec): void {

@@ -10,7 +10,7 @@ import {
   completionKeymap,
   type CompletionResult,
 } from "@codemirror/autocomplete";
-import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
+import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory } from "@codemirror/commands";
 import { javascriptLanguage } from "@codemirror/lang-javascript";
 import {
   bracketMatching,
@@ -19,7 +19,14 @@ import {
   indentUnit,
   syntaxHighlighting,
 } from "@codemirror/language";
-import { Compartment, EditorState, type Extension, Prec } from "@codemirror/state";
+import {
+  Compartment,
+  EditorState,
+  type Extension,
+  Prec,
+  Transaction,
+  type TransactionSpec,
+} from "@codemirror/state";
 import {
   drawSelection,
   EditorView,
@@ -39,8 +46,8 @@ export interface KnownName {
 }
 
 export interface EditorEvents {
-  /** The text was changed by its writer. */
-  onChange(code: string): void;
+  /** @param isWhole the change has left nothing of the text before it. */
+  onChange(code: string, isWhole: boolean): void;
   /** Ctrl-Enter, or Cmd-Enter on a Mac. */
   onRun(): void;
 }
@@ -111,8 +118,11 @@ export function editorState(
         ...defaultKeymap,
         indentWithTab,
       ]),
-      EditorView.updateListener.of((update) => {
-        if (update.docChanged) events.onChange(update.state.doc.toString());
+      EditorView.updateListener.of(({ docChanged, changes, state }) => {
+        if (!docChanged) return;
+        let keptLength = 0;
+        changes.iterGaps((_before, _after, length) => keptLength += length);
+        events.onChange(state.doc.toString(), keptLength === 0 && changes.length > 1);
       }),
     ],
   });
@@ -130,8 +140,18 @@ export function scrollToLine(state: EditorState, line: number) {
 }
 
 /** Replaces the whole text in one step, so that one undo brings the old one back. */
-export function replaced(state: EditorState, code: string) {
-  return { changes: { from: 0, to: state.doc.length, insert: code }, selection: { anchor: 0 } };
+export function replaced(state: EditorState, code: string): TransactionSpec {
+  const changes = { from: 0, to: state.doc.length, insert: code };
+  return { changes, selection: { anchor: 0 }, annotations: isolateHistory.of("full") };
+}
+
+/** Takes another tab's text. It stays out of the history, so an undo here cannot take that tab's work back. */
+export function followed(state: EditorState, code: string): TransactionSpec {
+  return {
+    changes: { from: 0, to: state.doc.length, insert: code },
+    selection: { anchor: Math.min(state.selection.main.head, code.length) },
+    annotations: Transaction.addToHistory.of(false),
+  };
 }
 
 function wordsOf({ label, empty }: EditorWords): Extension {

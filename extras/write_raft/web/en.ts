@@ -53,6 +53,13 @@ export const writeEn = {
   fromLink: "This code came with a link. It has not run yet: read it, then press Run.",
   fromFile: (name: string) => `This code came from ${name}. It has not run yet: read it, then press Run.`,
   mine: "Back to my code",
+  earlier: (count: number) => `Earlier versions (${count})`,
+  earlierNote: (typedMax: number, receivedMax: number) =>
+    `Replaced code is kept here: the last ${typedMax} versions that you typed, and ${receivedMax} from links or files.`,
+  versionKinds: { typed: "Typed by you", received: "From a link or a file", starter: "Starter code" },
+  lineCount: (lines: number) => count(lines, "line", "lines"),
+  restore: "Restore",
+  edited: "You have changed the code since the last run.",
   linkBroken:
     "The code in this link is incomplete. Ask the sender to share it again. Your own code is unchanged.",
   linkNewer: "This link was made by a newer version of Flotilla. Reload the page, then open it again.",

@@ -1,9 +1,16 @@
 // The code that the visitor has written, for all exercises.
 
 import { askToKeep } from "#workers/browser/keep_storage.ts";
-import { asCodeRecord, CODE_RECORD_FORMAT, type CodeRecord, isNewerRecord } from "./code_record.ts";
+import {
+  asCodeRecord,
+  type CodeRecord,
+  type CodeVersion,
+  isNewerRecord,
+  newRecord,
+  withVersion,
+} from "./code_record.ts";
 import { CODE } from "#workers/browser/record_store.ts";
-import { StoredRecords } from "#web/kit/stored_records.svelte.ts";
+import { type Change, standingOf, StoredRecords } from "#web/kit/stored_records.svelte.ts";
 
 export class SavedCode extends StoredRecords<CodeRecord> {
   /** The browser has not agreed to keep what is stored. */
@@ -13,10 +20,32 @@ export class SavedCode extends StoredRecords<CodeRecord> {
     super(CODE, (value) => isNewerRecord(value) ? "newer" : asCodeRecord(value));
   }
 
-  /** Changes parts of a record. Called at every key press: the browser may close the tab at any time. */
-  save(key: string, change: Partial<Omit<CodeRecord, "format">>): void {
-    const before = this.records.get(key) ?? { format: CODE_RECORD_FORMAT, code: "", done: false };
-    void this.put(key, { ...before, ...change }).then(async (isStored) => {
+  stateOf(key: string): ReturnType<typeof standingOf> {
+    return standingOf(this.records.get(key));
+  }
+
+  /** Gives an exercise its record, unless it has one. */
+  begin(key: string, start: string): void {
+    this.#save(key, (record) => record ?? newRecord({ code: start, kind: "starter", atMs: null }));
+  }
+
+  /** Called at every key press: the browser may close the tab at any time. For `edited`, see `withVersion`. */
+  write(key: string, version: CodeVersion, edited: string | null): void {
+    this.#save(key, (record) => withVersion(record, { version, edited }));
+  }
+
+  /** Adds to what has passed. Call it after `begin` or `write`. */
+  pass(key: string, { done = false, parts = [] }: Partial<Pick<CodeRecord, "done" | "parts">>): void {
+    const known = this.records.get(key)!;
+    this.#save(key, (record = known) => ({
+      ...record,
+      done: record.done || done,
+      parts: [...new Set([...record.parts, ...parts])],
+    }));
+  }
+
+  #save(key: string, change: Change<CodeRecord>): void {
+    void this.change(key, change).then(async (isStored) => {
       if (isStored) this.mayBeCleared = !await askToKeep();
     });
   }

@@ -15,12 +15,14 @@ export class Trial {
   progress: CheckProgress | null = $state.raw(null);
   verdict: SolutionVerdict | null = $state.raw(null);
   /** The code of the verdict. */
-  code = "";
+  code = $state("");
   /** The last search was ended by the visitor. */
   stopped = $state(false);
   /** Why there is no verdict, although nobody stopped the search. */
   error: Reason | null = $state.raw(null);
   readonly #searcher: Searcher;
+  /** Counts the searches, so that the result of a discarded one is ignored. */
+  #number = 0;
 
   constructor(searcher: Searcher) {
     this.#searcher = searcher;
@@ -28,20 +30,22 @@ export class Trial {
 
   /** @returns the verdict; null when there is none. */
   async run(code: string): Promise<SolutionVerdict | null> {
-    this.#searcher.stop();
-    this.clear();
+    this.discard();
+    const number = this.#number, isWanted = () => number === this.#number;
     this.progress = { runs: 0, events: 0, share: 0 };
     try {
-      this.verdict = await this.#searcher.search(code, (progress) => {
-        if (this.progress !== null) this.progress = progress;
+      const verdict = await this.#searcher.search(code, (progress) => {
+        if (isWanted() && this.progress !== null) this.progress = progress;
       });
+      if (!isWanted()) return null;
+      this.verdict = verdict;
       this.code = code;
-      this.stopped = this.verdict === null;
+      this.stopped = verdict === null;
     } catch (error) {
+      if (!isWanted()) return null;
       this.error = reasonOf(error);
-    } finally {
-      this.progress = null;
     }
+    this.progress = null;
     return this.verdict;
   }
 
@@ -49,10 +53,11 @@ export class Trial {
     this.#searcher.stop();
   }
 
-  /** Forgets the answer. */
-  clear(): void {
-    this.verdict = null;
+  /** Ends the search, and forgets the answer. */
+  discard(): void {
+    this.#number += 1;
+    this.#searcher.stop();
+    this.progress = this.verdict = this.error = null;
     this.stopped = false;
-    this.error = null;
   }
 }

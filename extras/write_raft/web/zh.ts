@@ -49,6 +49,13 @@ export const writeZh: WriteStrings = {
   fromLink: "这段代码来自一个链接，还没有运行过。先读一遍，再点“运行”。",
   fromFile: (name) => `这段代码来自 ${name}，还没有运行过。先读一遍，再点“运行”。`,
   mine: "回到我的代码",
+  earlier: (count) => `历史版本（${count}）`,
+  earlierNote: (typedMax, receivedMax) =>
+    `被替换的代码保存在这里：你自己写的最近 ${typedMax} 个版本，以及来自链接或文件的 ${receivedMax} 个。`,
+  versionKinds: { typed: "你写的", received: "来自链接或文件", starter: "初始代码" },
+  lineCount: (lines) => `${lines} 行`,
+  restore: "恢复",
+  edited: "上次运行之后，代码已有改动。",
   linkBroken: "链接里的代码不完整，请对方再发一次。你自己的代码没有变。",
   linkNewer: "这个链接来自更新版本的 Flotilla。请刷新页面，再打开它。",
   noText: (name) => `${name} 不是 UTF-8 文本。如果它是代码，请另存为 UTF-8。你的代码没有变。`,

@@ -5,7 +5,7 @@ import { lessonFiles, readCourse } from "#lessons/course.ts";
 import { type Lesson, LessonRun } from "#core/teaching/lessons/mod.ts";
 import { embedStepOf, lessonHash, lessonNamed, lessonNameOf } from "#web/addresses/lessons.ts";
 import { followMovedSteps } from "#web/pages/lessons/released_progress.ts";
-import { asRecord } from "#web/pages/lessons/progress.svelte.ts";
+import { asRecord } from "#web/pages/lessons/lesson_record.ts";
 import { nextPages } from "#web/pages/lessons/next_pages.ts";
 import { learnEn } from "#web/pages/lessons/en.ts";
 import { learnZh } from "#web/pages/lessons/zh.ts";

@@ -9,7 +9,7 @@ import type { Language } from "#core/base/language.ts";
 import { type Lesson, type LessonStep, parseScenario } from "#core/teaching/lessons/mod.ts";
 import { readCourse } from "#lessons/course.ts";
 import { lessonHash } from "#web/addresses/lessons.ts";
-import { DOUBLE_TAP_MS, DOUBLE_TAP_PIXELS } from "#web/pages/lessons/double_tap.ts";
+import { DOUBLE_TAP_MS, DOUBLE_TAP_PIXELS } from "#web/kit/second_click.ts";
 import { browserTest, listenForComplaints, newVisitor } from "../../support/browser.ts";
 import { readScreen, type Screen, type Spot } from "./screen.ts";
 import { pictureFaults } from "./final_pictures.ts";

@@ -200,8 +200,8 @@ tabTest("every wait on a silent storage ends with that reason", async (tab) => {
   const { host, loop, storage } = tab, silent = /the browser's storage is not responding/;
   const member = host.frame.members.find(({ view }) => view?.role !== "leader")!.id;
   await loop.settle(host.act({ kind: "crash", member }));
-  const progress = await loop.settle(RecordStore.open(PROGRESS));
-  assert(progress.kind === "open");
+  const progress = new RecordStore(PROGRESS);
+  await loop.settle(progress.readAll());
   storage.silence();
   tab.put("stuck").catch(() => {});
   await loop.pass(100);
@@ -209,8 +209,8 @@ tabTest("every wait on a silent storage ends with that reason", async (tab) => {
 
   await assert.rejects(loop.settle(host.diskImage("infra1")), silent);
   await assert.rejects(loop.settle(host.act({ kind: "wipe", member })), silent);
-  await assert.rejects(loop.settle(progress.store.save("lesson", {})), silent);
-  assert.match(JSON.stringify(await loop.settle(RecordStore.open(PROGRESS))), silent);
+  await assert.rejects(loop.settle(progress.update("lesson", () => ({}))), silent);
+  await assert.rejects(loop.settle(new RecordStore(PROGRESS).readAll()), silent);
   for (const { id, why } of host.frame.members) if (id !== member) assert.match(why?.text ?? "", silent);
   await assert.rejects(tab.load(), /storageSilent/);
 });

@@ -25,6 +25,7 @@ const pieces = $derived(
       type="button"
       class="term-word"
       data-explains
+      data-once
       title={explain.means(piece.term)}
       onclick={() => explain.show(piece.term)}>
       {piece.text}

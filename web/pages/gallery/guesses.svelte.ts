@@ -1,9 +1,9 @@
 // The visitor's guesses, and the rules of which a run was opened. Stored in the browser where it allows
 // storage.
 
-import { SvelteMap } from "svelte/reactivity";
-import { BROKEN_RULES, type BrokenRuleKey } from "#core/cluster/broken_rules.ts";
-import { PROGRESS, RecordStore } from "#workers/browser/record_store.ts";
+import type { BrokenRuleKey } from "#core/cluster/broken_rules.ts";
+import { StoredRecords } from "#web/kit/stored_records.svelte.ts";
+import { PROGRESS } from "#workers/browser/record_store.ts";
 
 /** The key in the progress store, which also holds the lessons' records under their slugs. */
 const KEY = "broken-raft";
@@ -15,16 +15,15 @@ export interface Guess {
   readonly seen: boolean;
 }
 
-export class Guesses {
-  readonly #all = new SvelteMap<BrokenRuleKey, Guess>();
-  #store: RecordStore | null = null;
+type GuessesByRule = Readonly<Record<string, Guess>>;
 
+export class Guesses extends StoredRecords<GuessesByRule> {
   constructor() {
-    void this.#open();
+    super(PROGRESS, (value, key) => key === KEY ? asGuesses(value) : null);
   }
 
   of(rule: BrokenRuleKey): Guess | null {
-    return this.#all.get(rule) ?? null;
+    return this.records.get(KEY)?.[rule] ?? null;
   }
 
   seenAmong(rules: readonly BrokenRuleKey[]): number {
@@ -36,22 +35,14 @@ export class Guesses {
    * seen.
    */
   commit(rule: BrokenRuleKey, said: number): void {
-    this.#all.set(rule, { said: this.of(rule)?.said ?? said, seen: true });
-    // Without storage, only the "seen" marks are lost.
-    this.#store?.save(KEY, Object.fromEntries(this.#all)).catch(() => (this.#store = null));
+    void this.change(KEY, (all) => ({ ...all, [rule]: { said: all?.[rule]?.said ?? said, seen: true } }));
   }
+}
 
-  async #open(): Promise<void> {
-    const opened = await RecordStore.open(PROGRESS);
-    if (opened.kind === "failed") return;
-    this.#store = opened.store;
-    const kept = (opened.records.get(KEY) ?? {}) as Readonly<Record<string, Partial<Guess> | undefined>>;
-    for (const { key } of BROKEN_RULES) {
-      const { said, seen } = kept[key] ?? {};
-      if (this.#all.has(key) || typeof seen !== "boolean" || ![0, 1, 2].includes(said!)) continue;
-      this.#all.set(key, { said: said!, seen });
-    }
-  }
+function asGuesses(value: unknown): GuessesByRule {
+  const isGuess = (guess: Partial<Guess> | null) =>
+    typeof guess?.seen === "boolean" && [0, 1, 2].includes(guess.said!);
+  return Object.fromEntries(Object.entries(value ?? {}).filter(([, guess]) => isGuess(guess)));
 }
 
 let guesses: Guesses | null = null;

@@ -42,6 +42,7 @@ const { step, goal, reachedCount, hasStrayed } = $derived(lessonSession.view);
         type="button"
         class="btn big"
         class:primary={hint.length === 0}
+        data-once
         data-goal={goal.id}
         onclick={() => page.act(lessonSession.press())}
         {@attach takesFocus}>

@@ -6,6 +6,8 @@ import { saveFile } from "#web/kit/save_file.ts";
 import type { LearnStrings } from "./en.ts";
 import { EXAM_HASH, EXAM_SLUG } from "../../addresses/exam.ts";
 import LessonList from "./LessonList.svelte";
+import { FIRST_EXAM_COUNT } from "./released_progress.ts";
+import NotKept from "./NotKept.svelte";
 import type { CourseProgress } from "./progress.svelte.ts";
 import { metTerms } from "./word_map.ts";
 import WordMap from "./WordMap.svelte";
@@ -31,8 +33,6 @@ const current = $derived(
     course.lessons.find((lesson) => progress.stateOf(lesson.slug) === "new"),
 );
 const exam = $derived(progress.records.get(EXAM_SLUG));
-/** Older results were saved without a question count. Those exams had ten questions. */
-const FIRST_EXAM_COUNT = 10;
 
 const save = () => saveFile("flotilla-progress.json", "application/json", progress.toText());
 </script>
@@ -71,7 +71,7 @@ const save = () => saveFile("flotilla-progress.json", "application/json", progre
     <div class="section mb-16">
       <WordMap glossary={course.glossary} met={metTerms(course.lessons, progress.records)} {text} />
     </div>
-    {#if progress.error}<p class="warn">{text.notKept(progress.error.text)}</p>
+    {#if progress.error}<NotKept {progress} />
     {:else}<p class="sub">
         {text.kept} <button type="button" class="in-text" onclick={save}>{text.saveFile}</button>
       </p>{/if}

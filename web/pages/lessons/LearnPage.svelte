@@ -8,7 +8,6 @@ import { course } from "virtual:lessons";
 import { learnEn, type LearnStrings } from "./en.ts";
 import { learnZh } from "./zh.ts";
 import { Explain, setExplain } from "../../kit/prose/explain.svelte.ts";
-import { DoubleTapGuard } from "./double_tap.ts";
 import LearnIndex from "./LearnIndex.svelte";
 import { lessonCode } from "./load.svelte.ts";
 import SizingLessons from "./SizingLessons.svelte";
@@ -29,7 +28,6 @@ const page = getPage();
 const { router } = page;
 const text: LearnStrings = $derived(page.language === "zh" ? learnZh : learnEn);
 const explain = setExplain(new Explain(course.glossary, () => page.language));
-const doubleTaps = new DoubleTapGuard();
 
 const { path } = $derived(router.place);
 
@@ -43,10 +41,6 @@ $effect(() => {
   if (!Subpage && !opened) void lessonCode().catch(() => {});
 });
 </script>
-
-<svelte:window
-  onpointerdowncapture={(event) => doubleTaps.notePointer(event)}
-  onclickcapture={(event) => doubleTaps.filter(event)} />
 
 {#if Subpage}
   <Subpage lessons={course.lessons} name={path[1]} {progress} />

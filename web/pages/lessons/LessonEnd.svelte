@@ -5,7 +5,7 @@ import { guideAddress, lessonHash, lessonPosition, numberedOf } from "../../addr
 import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
 import type { LessonSession } from "./lesson_session.svelte.ts";
-import { leftStepsOf } from "./left_steps.ts";
+import { playedSteps } from "./lesson_record.ts";
 import { nextPages } from "./next_pages.ts";
 import NextOnPath from "./NextOnPath.svelte";
 import RealCommands from "./start/RealCommands.svelte";
@@ -17,6 +17,7 @@ const page = getPage();
 const { language } = $derived(page);
 const { lesson } = $derived(lessonSession);
 const { question, answer } = $derived(lesson.texts[language]);
+const played = $derived(playedSteps(lessonSession.progress?.records.get(lesson.slug), lesson));
 const place = $derived(lessonPosition(course.lessons, lesson));
 const following = $derived(place === null ? undefined : numberedOf(course.lessons)[place]);
 const guide = $derived(guideAddress(lesson, language));
@@ -32,9 +33,13 @@ const recalled = $derived(
 {#if answer}<p class="text-md sub mb-4">{question}</p>{/if}
 <h1 class="column-title" tabindex="-1" {@attach takesFocus}>{answer || text.finished}</h1>
 <ul class="plain-list mt-12 {page.phone ? 'text-md' : 'text-lg'}" aria-label={text.finished} data-takeaways>
-  {#each lesson.steps as { id, texts } (id)}
+  {#each lesson.steps as step (step.id)}
+    {@const { title, takeaway } = step.texts[language]}
     <li class="ruled-row hstack baseline gap-12">
-      <span aria-hidden="true">✓</span>{texts[language].takeaway}
+      {#if played.includes(step)}<span aria-hidden="true">✓</span>{takeaway}
+      {:else}<span class="muted" aria-hidden="true">○</span><a class="sub" href={lessonHash(lesson, step.id)}>
+          {text.notPlayed(title)}
+        </a>{/if}
     </li>
   {/each}
 </ul>
@@ -53,7 +58,9 @@ const recalled = $derived(
   {#if guide}<li><a href={guide}>{text.guide}</a></li>{/if}
   {#each ways as { name, hash } (name)}<li><a data-way={name} href={hash}>{text.ways[name]}</a></li>{/each}
   <li>
-    <a href={lessonHash(lesson, lesson.steps[0]!.id)} onclick={() => leftStepsOf(lesson).clear()}>
+    <a
+      href={lessonHash(lesson, lesson.steps[0]!.id)}
+      onclick={() => lessonSession.progress?.resetLesson(lesson)}>
       {text.again}
     </a>
   </li>

@@ -12,6 +12,7 @@ import type { LearnStrings } from "./en.ts";
 import GoalButton from "./GoalButton.svelte";
 import LessonEnd from "./LessonEnd.svelte";
 import type { LessonSession } from "./lesson_session.svelte.ts";
+import NotKept from "./NotKept.svelte";
 import PathEnd from "./PathEnd.svelte";
 import StepColumn from "./StepColumn.svelte";
 import StepDots from "./StepDots.svelte";
@@ -93,10 +94,14 @@ function onkeydown(event: KeyboardEvent): void {
       {#if isDocked}<AllControls />{/if}
     </div>
   {/if}
+  <NotKept progress={lessonSession.progress} />
   {#if isDocked && view.isNewCluster}<p class="accent-text bold text-sm" data-new-cluster>
       {text.newCluster}
     </p>{/if}
-  {#if step === null && lesson.sizes.length > 0}<SizeChoice {lesson} {text} />
+  {#if step === null && lesson.sizes.length > 0}<SizeChoice
+      {lesson}
+      {text}
+      onagain={() => lessonSession.progress?.resetLesson(lesson)} />
   {:else if step === null && lesson.slug === OWN_CLUSTER}<PathEnd {lesson} {text} />
   {:else if step === null}<LessonEnd {lessonSession} {text} />
   {:else}{#key step}<StepColumn {lessonSession} {step} {text} />{/key}{/if}

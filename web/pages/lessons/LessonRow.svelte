@@ -1,10 +1,10 @@
 <script lang="ts">
 // A lesson in the list: its question, its topic, and how far the reader has come.
 import type { Lesson } from "#core/teaching/lessons/course/lesson.ts";
-import { savedStepIndex } from "#core/teaching/lessons/course/saved_step.ts";
 import { lessonHash } from "../../addresses/lessons.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
+import { playedSteps } from "./lesson_record.ts";
 import type { CourseProgress } from "./progress.svelte.ts";
 
 interface Props {
@@ -21,7 +21,7 @@ const page = getPage();
 const { question, title } = $derived(lesson.texts[page.language]);
 const standing = $derived(progress.stateOf(lesson.slug));
 const stepsDone = $derived(
-  standing === "begun" ? (savedStepIndex(lesson, progress.records.get(lesson.slug)!.progress) ?? 0) : null,
+  standing === "begun" ? playedSteps(progress.records.get(lesson.slug), lesson).length : null,
 );
 </script>
 

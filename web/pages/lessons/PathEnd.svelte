@@ -6,9 +6,9 @@ import { COURSE_PATH, type Lesson } from "#core/teaching/lessons/mod.ts";
 import { lessonHash } from "#web/addresses/lessons.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { hashOf } from "#web/addresses/place.ts";
-import { setupHash } from "../setup/sections.ts";
 import type { LearnStrings } from "./en.ts";
 import OwnCommands from "./OwnCommands.svelte";
+import { designOf } from "./own_lesson.ts";
 import { takesFocus } from "./takes_focus.ts";
 
 interface Props {
@@ -20,10 +20,13 @@ let { lesson, text }: Props = $props();
 const page = getPage();
 const path = course.lessons.filter(({ slug }) => COURSE_PATH.slice(0, -1).includes(slug));
 const command = $derived(lesson.steps[0]!.texts[page.language].after.find(({ kind }) => kind === "code")!);
+const design = $derived(designOf(lesson)!);
 </script>
 
 <div class="prose text-md">
-  <OwnCommands blocks={[{ kind: "paragraph", text: [text.runDesign] }, command]} {text} />
+  <OwnCommands
+    blocks={[{ kind: "paragraph", text: [design.sites ? text.runDesign : text.runExample] }, command]}
+    {text} />
 </div>
 <h1 class="column-title" tabindex="-1" {@attach takesFocus}>{text.pathFinished}</h1>
 <ul class="plain-list mt-8 {page.phone ? 'text-sm' : 'text-md'}" data-takeaways>
@@ -37,7 +40,7 @@ const command = $derived(lesson.steps[0]!.texts[page.language].after.find(({ kin
 </ul>
 <p class="onward hstack wrap gap-12 on-panel">
   <a class="btn primary big" href={hashOf("learn")}>{text.beyond}</a>
-  <a class="btn big" href={setupHash("machines")}>{text.ways.setup}</a>
+  <a class="btn big" href={design.filesHash}>{text.ways.setup}</a>
 </p>
 
 <style>

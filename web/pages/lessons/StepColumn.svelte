@@ -57,6 +57,7 @@ const isTitleFocused = $derived(isFirstQuestion || (isSearching && predictions.l
 /** A screen reader says a focused title by itself. */
 const isTitleAnnounced = untrack(() => !isTitleFocused && phase !== "revealed");
 let isIncomplete = $state(false);
+let isBackgroundOpen = $state(false);
 let wantsMore = $state(false);
 const isUnfolded = $derived(wantsMore && phase === "revealed");
 const verdict = $derived(
@@ -127,7 +128,7 @@ const isCrowded = $derived(
         tabindex="0"
         aria-label={text.story}
         {@attach isSearching && !isTitleFocused && takesFocus}>
-        <StepStory {lessonSession} {step} {text} {isUnfolded} />
+        <StepStory {lessonSession} {step} {text} {isUnfolded} bind:isBackgroundOpen />
       </div>
     {/key}
     {#if explain.shown}<ExplainedWord term={explain.shown} {text} />{/if}
@@ -173,7 +174,12 @@ const isCrowded = $derived(
           {text.hint}
         </button>
       {:else}
-        <button type="button" class="minor" data-act="show" onclick={() => page.act(lessonSession.showMe())}>
+        <button
+          type="button"
+          class="minor"
+          data-act="show"
+          data-once
+          onclick={() => page.act(lessonSession.showMe())}>
           {text.showMe}
         </button>
       {/if}

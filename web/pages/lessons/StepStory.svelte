@@ -22,8 +22,10 @@ interface Props {
   readonly text: LearnStrings;
   /** The further explanation is unfolded. It takes the question's room. */
   readonly isUnfolded: boolean;
+  /** The background stays while it is open, however the step moves on. */
+  isBackgroundOpen: boolean;
 }
-let { lessonSession, step, text, isUnfolded }: Props = $props();
+let { lessonSession, step, text, isUnfolded, isBackgroundOpen = $bindable() }: Props = $props();
 const page = getPage();
 const { language } = $derived(page);
 const { lesson, view } = $derived(lessonSession);
@@ -53,7 +55,7 @@ const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(
 
 {#snippet background()}
   {#if words.background.length > 0}
-    <details>
+    <details bind:open={isBackgroundOpen}>
       <summary class="accent-text size-md">{text.background}</summary>
       <Blocks blocks={words.background} />
     </details>
@@ -93,6 +95,7 @@ const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(
     {/each}
     {#if rigged}<p class="text-sm muted mb-4">{text.rigged(rigged)}</p>{/if}
   {/if}
+  {#if isBackgroundOpen}{@render background()}{/if}
   <div class:not-on-phone={!isUnfolded}>
     <Evidence evidence={evidenceForStep(lesson.slug, step.id)} {language} />
   </div>
@@ -106,6 +109,7 @@ const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(
   {#if now && words.before.length > 0}<p class="small-label">{text.premise}</p>{/if}
   <div class:text-md={now} data-premise><Blocks blocks={words.before} /></div>
   {#if command}<p class="code-line" data-command>$ {command}</p>{/if}
+  {#if isBackgroundOpen}{@render background()}{/if}
 {:else}
   {#if needsFlotilla}<OwnCommands blocks={words.before} {text} />{:else}<Blocks blocks={words.before} />{/if}
   {#if view.hasCluster && words.hint.length > 0}<p class="mb-8">{text.findIt}</p>{/if}

@@ -105,6 +105,8 @@ export const learnEn = {
   finish: "Finish",
   finished: "What you have learned",
   pathFinished: "What you now know",
+  notPlayed: (title: string) => `Not played yet: ${title}`,
+  runExample: "Run the example design as real processes:",
   runDesign: "Run your design as real processes:",
   recap: (part: string) => `Earlier in “${part}”`,
   again: "Start the lesson again",

@@ -21,14 +21,14 @@ export function explanationOf({ records }: CourseProgress, topic: Topic): Explan
   return { text: `${text[0] ?? ""}`, isRevealed: revealed, ticked: ticked.map(Number) };
 }
 
+/** Saves only what has changed, so that a tick in one tab keeps the text of another. */
 export function saveExplanation(
   progress: CourseProgress,
   topic: Topic,
-  { text, isRevealed, ticked }: Explanation,
+  { text, isRevealed, ticked }: Partial<Explanation>,
 ): void {
-  const slug = `${EXPLAIN_SLUG}/${topic}`;
-  progress.save(
-    { slug, step: 0, revealed: isRevealed, said: { text: [text], ticked }, decidedAt: {} },
-    isRevealed,
-  );
+  progress.saveAnswers(`${EXPLAIN_SLUG}/${topic}`, () => ({
+    ...(isRevealed !== undefined && { revealed: isRevealed, done: isRevealed }),
+    said: { ...(text !== undefined && { text: [text] }), ...(ticked && { ticked }) },
+  }));
 }

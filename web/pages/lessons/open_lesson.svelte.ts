@@ -1,14 +1,15 @@
 // Opens a lesson at the step that an address names.
 
 import { type Lesson, OWN_CLUSTER } from "#core/teaching/lessons/course/lesson.ts";
-import { withDesign } from "#core/teaching/lessons/course/own_design.ts";
+import { savedStepIndex } from "#core/teaching/lessons/course/saved_step.ts";
 import type { Scope } from "#web/app/router.svelte.ts";
 import { hashOf } from "#web/addresses/place.ts";
 import type { Session } from "#web/watch/state/session.ts";
 import { LESSON_END, lessonNameOf, stepIndexOf } from "../../addresses/lessons.ts";
 import { LessonSession } from "./lesson_session.svelte.ts";
 import type { CourseProgress } from "./progress.svelte.ts";
-import { ownPlacement } from "./your_turn/attempts.ts";
+import { designOf, ownLesson } from "./own_lesson.ts";
+import { chooseDesign, ownPlacement } from "./your_turn/attempts.ts";
 
 /** The open lesson outlives a visit to another page, where some of its tasks are done. */
 let current: LessonSession | null = $state.raw(null);
@@ -31,12 +32,13 @@ export function enterLesson(
     current.begin(step);
   } else {
     current.enter(signal);
-    if (step === null || step === current.view.stepIndex) current.show();
-    else current.goTo(step);
+    const wanted = step ?? furthestStep(lesson, progress) ?? current.view.stepIndex;
+    if (wanted === current.view.stepIndex) current.show();
+    else current.goTo(wanted);
   }
   if (session.page.phone) session.panels.showPhoneTab("lesson");
   if (step !== null) return;
-  // A lesson's own address means "where I was". Back needs one that keeps its meaning.
+  // A lesson's own address means "where I had got to". Back needs one that keeps its meaning.
   scope.replace(hashOf("learn", query, [lessonNameOf(lesson), current.view.step?.id ?? LESSON_END]));
 }
 
@@ -49,11 +51,17 @@ function stepIndexIn(
   return stepIndexOf(lesson, path[1]);
 }
 
+/** Null once the reader has reached the end. */
+function furthestStep(lesson: Lesson, { records }: CourseProgress): number | null {
+  const record = records.get(lesson.slug), index = record ? savedStepIndex(lesson, record.progress) : null;
+  return index === lesson.steps.length ? null : index;
+}
+
 /** The open lesson stays while its design is the same. */
 function withOwnDesign(lesson: Lesson, progress: CourseProgress, query: URLSearchParams): Lesson {
-  const placement = ownPlacement(progress, query);
-  const own = placement === null ? lesson : withDesign(lesson, placement);
+  chooseDesign(progress, query);
+  const own = ownLesson(lesson, ownPlacement(progress));
   const isOpen = current?.lesson.slug === lesson.slug &&
-    current.lesson.steps[0]!.setUp === own.steps[0]!.setUp;
+    designOf(current.lesson)?.sites === own.design!.sites;
   return isOpen ? current!.lesson : own;
 }

@@ -45,6 +45,9 @@ const MOVED_STEPS = [
   { from: "20-two-sites", steps: ["force", "even", "split"], into: "26-forced-recovery", next: "three" },
 ];
 
+/** Older results were saved without a question count. Those exams had ten questions. */
+export const FIRST_EXAM_COUNT = 10;
+
 type Records = Map<string, { readonly progress: LessonProgress; readonly done: boolean }>;
 
 /** Names the step of progress that has only a position. The position after the last step is the end. */

@@ -2,8 +2,7 @@
 
 import { byKind } from "#core/base/by_kind.ts";
 import type { Block, Inline, Lesson, StepText } from "#core/teaching/lessons/course/lesson.ts";
-import { savedStepIndex } from "#core/teaching/lessons/course/saved_step.ts";
-import type { LessonRecord } from "./progress.svelte.ts";
+import { type LessonRecord, playedSteps } from "./lesson_record.ts";
 import { LANGUAGES } from "#core/base/language.ts";
 
 export type MapPlace = "outside" | "member" | "roles" | "agreement" | "operation";
@@ -52,12 +51,7 @@ export function metTerms(
 ): ReadonlySet<string> {
   const met = new Set<string>();
   for (const lesson of lessons) {
-    const { slug, steps } = lesson;
-    const record = records.get(slug);
-    if (record === undefined) continue;
-    const [step, { revealed }] = [savedStepIndex(lesson, record.progress) ?? 0, record.progress];
-    const count = record.done ? steps.length : step + (revealed ? 1 : 0);
-    for (const { texts } of steps.slice(0, count)) {
+    for (const { texts } of playedSteps(records.get(lesson.slug), lesson)) {
       for (const language of LANGUAGES) termsOf(texts[language]).forEach((term) => met.add(term));
     }
   }

@@ -99,6 +99,8 @@ export const learnZh: LearnStrings = {
   finish: "完成这一课",
   finished: "这一课的要点",
   pathFinished: "现在你已经知道",
+  notPlayed: (title) => `还没做：${title}`,
+  runExample: "用真实进程运行这个示例方案：",
   runDesign: "用真实进程运行你的方案：",
   recap: (part) => `回顾：${part}`,
   again: "从头再来一遍",

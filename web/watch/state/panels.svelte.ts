@@ -43,6 +43,7 @@ export class Panels {
 
   readonly #selection: Readonly<Selection>;
   readonly #firstRun: Readonly<FirstRun>;
+  #explanationCount = 0;
 
   constructor(selection: Readonly<Selection>, firstRun: Readonly<FirstRun>) {
     this.#selection = selection;
@@ -161,6 +162,17 @@ export class Panels {
     if (others.length > 0) return this.openMenu({ kind: "group", x, y });
     this.#selection.selectGroup([]);
     this.openMenu({ kind: "member", name: only, x, y });
+  }
+
+  /** Whether an answer to "Why?" is open. Whatever plays by itself waits meanwhile. */
+  get isExplaining(): boolean {
+    return this.#explanationCount > 0;
+  }
+
+  /** @returns a function to call when that answer closes. */
+  noteExplanation(): () => void {
+    this.#explanationCount += 1;
+    return () => void (this.#explanationCount -= 1);
   }
 
   closeMenu(): void {

@@ -39,6 +39,7 @@ export function step(by: number): void {
             class:bold={kind === "answer"}
             aria-pressed={at === chosen}
             data-line={kind}
+            data-once
             onclick={() => (chosen = at)}>
             <span class="sub">{at + 1}</span>{sentence}
           </button>

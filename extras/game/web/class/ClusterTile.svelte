@@ -30,6 +30,7 @@ const status = $derived.by(() => {
   type="button"
   aria-label="{words.cluster(cluster.letter)}: {status}"
   aria-pressed={isChosen}
+  data-once
   data-cluster={cluster.letter}
   data-thinking={thinkingCount}
   data-harm={cluster.harm?.kind}

@@ -57,7 +57,12 @@ const headline = $derived(
       <p class="now" role="status">
         {#if answeredCount < asked.length}
           <b data-answered={answeredCount}>{words.answered(answeredCount, asked.length)}</b>
-          <button type="button" class="in-text" data-do="stopWaiting" onclick={() => classroom.stopWaiting()}>
+          <button
+            type="button"
+            class="in-text"
+            data-do="stopWaiting"
+            data-once
+            onclick={() => classroom.stopWaiting()}>
             {words.stopWaiting}
           </button>
         {:else if board.isOver}<b data-over>{words.over}</b>{/if}
@@ -113,10 +118,15 @@ const headline = $derived(
       onclick={() => classroom.setNetwork({ isCut: !network.isCut })}>
       <Icon name={network.isCut ? "heal" : "wall"} />{network.isCut ? words.heal : words.cut}
     </button>
-    <button type="button" class="btn" data-do="stopPhones" onclick={() => classroom.stopPhones(stopCount)}>
+    <button
+      type="button"
+      class="btn"
+      data-do="stopPhones"
+      data-once
+      onclick={() => classroom.stopPhones(stopCount)}>
       <Icon name="crash" />{words.stopPhones(stopCount)}
     </button>
-    <button type="button" class="btn" data-do="stopLeaders" onclick={() => classroom.stopLeaders()}>
+    <button type="button" class="btn" data-do="stopLeaders" data-once onclick={() => classroom.stopLeaders()}>
       <Icon name="crash" />{words.stopLeaders}
     </button>
     <button

@@ -1,7 +1,7 @@
 <script module lang="ts">
 // The exam outlives a visit to the run that explains an answer.
 import { Exam, type ExamAnswer, otherSeed, seedIn } from "./exam.svelte.ts";
-const exam = new Exam();
+let openExam: Exam | null = null;
 </script>
 
 <script lang="ts">
@@ -10,8 +10,9 @@ import { untrack } from "svelte";
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
 import { examEn } from "./en.ts";
 import { examZh } from "./zh.ts";
-import { EXAM_SLUG, examHash } from "#web/addresses/exam.ts";
+import { examHash } from "#web/addresses/exam.ts";
 import type { CourseProgress } from "../progress.svelte.ts";
+import NotKept from "../NotKept.svelte";
 import TopicMap from "../revise/TopicMap.svelte";
 import { optionsOf, sizingWords } from "./exam_words.ts";
 import ExamCaseView from "./ExamCaseView.svelte";
@@ -22,6 +23,7 @@ import { announced } from "#web/kit/announced.ts";
 
 let { lessons, progress }: { readonly lessons: readonly Lesson[]; readonly progress: CourseProgress } =
   $props();
+const exam = untrack(() => (openExam ??= new Exam(progress)));
 const page = getPage();
 const { router } = page;
 const text = $derived(page.language === "zh" ? examZh : examEn);
@@ -31,7 +33,7 @@ const asked = $derived(seedIn(router.place.query));
 $effect(() => {
   const seed = asked;
   untrack(() => {
-    exam.open(seed ?? (exam.seed === 0 ? otherSeed(0) : exam.seed));
+    exam.open(seed ?? (exam.seed || (exam.unfinishedSeed ?? otherSeed(0))));
     if (seed === null) router.scope.keepQuery(new URLSearchParams({ seed: `${exam.seed}` }));
   });
 });
@@ -39,16 +41,11 @@ let heading: HTMLElement | undefined = $state();
 
 function answer(said: ExamAnswer): void {
   exam.answer(said);
-  if (exam.isDone) {
-    const record = {
-      slug: EXAM_SLUG,
-      step: exam.rightCount,
-      revealed: false,
-      said: { count: [exam.answers.length] },
-      decidedAt: {},
-    };
-    progress.save(record, true);
-  }
+  heading?.focus();
+}
+
+function back(): void {
+  exam.back();
   heading?.focus();
 }
 
@@ -92,17 +89,21 @@ const phase = $derived.by(() => {
             asked={item.asked}
             {text} />{:else}<ExamItemView {item} {text} />{/if}
       </div>
-      <p class="acts hstack wrap gap-8 mt-20">
-        {#each optionsOf(item, text) as [said, label] (said)}<button
-            type="button"
-            class="btn primary"
-            data-answer={said}
-            onclick={() => answer(said)}>
-            {label}
-          </button>{/each}
-        {#if at > 0}<button type="button" class="btn" onclick={() => exam.back()}>{text.back}</button>{/if}
-      </p>
+      <!-- Each question has buttons of its own, so the second half of a double click cannot answer it. -->
+      {#key at}
+        <p class="acts hstack wrap gap-8 mt-20">
+          {#each optionsOf(item, text) as [said, label] (said)}<button
+              type="button"
+              class="btn primary"
+              data-answer={said}
+              onclick={() => answer(said)}>
+              {label}
+            </button>{/each}
+          {#if at > 0}<button type="button" class="btn" onclick={back}>{text.back}</button>{/if}
+        </p>
+      {/key}
     {/if}
+    <NotKept {progress} />
     <p class="sub seed">{text.seed(exam.seed)}</p>
     {#if exam.answers.length === 0 || exam.isDone}<div class="mt-24">
         <TopicMap {lessons} {progress} />

@@ -62,8 +62,11 @@ async function show(item: Exclude<ExamItem, { kind: "sizing" }>): Promise<void> 
     {/each}
   </ul>
 {/if}
-<p class="acts">
+<p class="acts hstack wrap gap-8">
   <button type="button" class="btn primary" data-act="another" onclick={onanother}>{text.another}</button>
+  <button type="button" class="btn" data-act="again" onclick={() => exam.startOver()}>
+    {text.sameAgain}
+  </button>
 </p>
 <ol class="plain-list">
   {#each items as item, at (at)}

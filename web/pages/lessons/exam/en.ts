@@ -156,6 +156,7 @@ export const examEn = {
   said: (answer: string) => `You said ${answer}.`,
   show: "Show the run",
   rule: "Show the rule",
+  sameAgain: "Take this exam again",
   another: "Another exam",
   seed: (seed: number) => `Exam ${seed}. The same number gives the same questions.`,
   toExam: "Back to the exam",

@@ -3,7 +3,10 @@
 import { EXAM_SEED_MAX, type ExamItem, type TaughtIn } from "#core/teaching/lessons/exam/closing_exam.ts";
 import { isAborted, JobWorker } from "#workers/jobs/job_worker.ts";
 import type { ExamJobs } from "#workers/jobs/lessons/exam_worker.ts";
+import { EXAM_SLUG } from "#web/addresses/exam.ts";
 import { storedList, storeList } from "#web/base/tab_storage.ts";
+import { FIRST_EXAM_COUNT } from "../released_progress.ts";
+import type { CourseProgress } from "../progress.svelte.ts";
 
 const startWorker = () =>
   new Worker(new URL("../../../../workers/jobs/lessons/exam_worker.ts", import.meta.url), {
@@ -20,8 +23,25 @@ export class Exam {
   items: readonly ExamItem[] | null = $state.raw(null);
   /** The worker that generates the exam failed or could not be loaded. */
   hasFailed = $state(false);
-  answers: readonly ExamAnswer[] = $state.raw([]);
+  readonly #progress: CourseProgress;
   readonly #worker = new JobWorker<ExamJobs>(startWorker);
+
+  constructor(progress: CourseProgress) {
+    this.#progress = progress;
+  }
+
+  get answers(): readonly ExamAnswer[] {
+    const stored = this.#progress.records.get(this.#slug)?.progress.said["answers"] ?? [];
+    return stored.slice(0, this.items?.length ?? 0).map(String);
+  }
+
+  /** The exam that was answered last, unless it is finished. */
+  get unfinishedSeed(): number | null {
+    const exams = [...this.#progress.records.values()].map(({ progress }) => progress)
+      .filter(({ slug }) => slug.startsWith(`${EXAM_SLUG}/`));
+    const [last] = exams.sort((a, b) => Number(b.said["atMs"]) - Number(a.said["atMs"]));
+    return last === undefined || last.revealed ? null : Number(last.slug.split("/")[1]);
+  }
 
   /** Generates the exam for this seed. Does nothing if it is already open, unless generating it failed. */
   open(seed: number): void {
@@ -29,12 +49,11 @@ export class Exam {
     this.seed = seed;
     this.hasFailed = false;
     this.items = null;
-    this.answers = [];
     this.#worker.close();
     this.#worker.run((jobs) => jobs.closingExam(seed)).then(
       (items) => {
         this.items = items;
-        this.answers = storedList(this.#key).slice(0, items.length).map(String);
+        this.#adoptTabAnswers();
         this.#worker.close();
       },
       (error) => (this.hasFailed ||= !isAborted(error)),
@@ -42,19 +61,48 @@ export class Exam {
   }
 
   answer(answer: ExamAnswer): void {
-    this.answers = [...this.answers, answer];
-    storeList(this.#key, this.answers);
+    const answers = [...this.answers, answer];
+    // An answer from another tab was there first.
+    this.#save((stored) => [...stored, ...answers.slice(stored.length)]);
+    if (!this.isDone) return;
+    const { rightCount } = this, count = answers.length;
+    this.#progress.saveAnswers(EXAM_SLUG, (best) => {
+      const bestShare = best.step / Number(best.said["count"]?.[0] ?? FIRST_EXAM_COUNT);
+      return best.done && bestShare > rightCount / count
+        ? {}
+        : { step: rightCount, said: { count: [count] }, done: true };
+    });
   }
 
   /** Takes the last answer back. */
   back(): void {
-    this.answers = this.answers.slice(0, -1);
-    storeList(this.#key, this.answers);
+    const { length } = this.answers;
+    this.#save((stored) => stored.length === length ? stored.slice(0, -1) : stored);
   }
 
-  /** The answers are kept with the tab, so that they survive a reload. */
-  get #key(): string {
-    return `flotilla.exam.${this.seed}`;
+  /** Asks the same questions again. The best result stays. */
+  startOver(): void {
+    this.#save(() => []);
+  }
+
+  #save(change: (stored: readonly ExamAnswer[]) => readonly ExamAnswer[]): void {
+    const count = this.items!.length, nowMs = Date.now();
+    this.#progress.saveAnswers(this.#slug, ({ said }) => {
+      const answers = change((said["answers"] ?? []).map(String));
+      return { revealed: answers.length >= count, said: { answers, atMs: [nowMs] } };
+    });
+  }
+
+  /** Older releases kept the answers with the tab. */
+  #adoptTabAnswers(): void {
+    const key = `flotilla.exam.${this.seed}`, answers = storedList(key).map(String);
+    if (answers.length === 0) return;
+    this.#save((stored) => stored.length > 0 ? stored : answers);
+    storeList(key, []);
+  }
+
+  get #slug(): string {
+    return `${EXAM_SLUG}/${this.seed}`;
   }
 
   isRight(at: number): boolean {

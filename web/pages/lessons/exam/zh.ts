@@ -128,6 +128,7 @@ export const examZh: ExamStrings = {
   said: (answer) => `你答的是“${answer}”。`,
   show: "看看会怎样",
   rule: "看看是哪条规则",
+  sameAgain: "重做这套题",
   another: "换一套题",
   seed: (seed) => `第 ${seed} 套。同一个编号，题目相同。`,
   toExam: "回到测验",

@@ -54,6 +54,7 @@ function regainsFocus(buttons: HTMLElement): void {
     aria-label={memberName && page.text.about(memberName, label)}
     aria-disabled={!isPossible}
     data-move={move.verb}
+    data-once
     onclick={() => onmove(move)}>
     {label}
   </button>

@@ -12,12 +12,16 @@ let { ballot }: { readonly ballot: readonly ElectionLine[] } = $props();
 const page = getPage();
 const { display } = getSession();
 const { words, names } = $derived(phrasing(page, (id) => memberNameOf(display.frame, id)));
-let openedId: number | null = $state(null);
+let opened: ElectionLine | null = $state.raw(null);
+/** A line that is being read stays, even when a later election takes its place. */
+const lines = $derived.by(() =>
+  opened === null || ballot.some(({ id }) => id === opened!.id) ? ballot : [opened, ...ballot],
+);
 </script>
 
 <ul class="plain-list mt-8" data-ballot>
-  {#each ballot as line (line.id)}
-    {@const isShown = line.id === openedId}
+  {#each lines as line (line.id)}
+    {@const isShown = line.id === opened?.id}
     <li>
       <p class="hstack spread gap-8">
         <span><RichText rich={words.line(line, names)} /></span>
@@ -25,7 +29,7 @@ let openedId: number | null = $state(null);
           type="button"
           class="quiet-link accent-text nowrap"
           aria-expanded={isShown}
-          onclick={() => (openedId = isShown ? null : line.id)}>
+          onclick={() => (opened = isShown ? null : line)}>
           {isShown ? words.labels.hide : words.labels.why}
         </button>
       </p>

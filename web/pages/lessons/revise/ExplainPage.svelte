@@ -6,6 +6,7 @@ import { getPage } from "#web/app/page.svelte.ts";
 import { reviseEn } from "./en.ts";
 import { reviseZh } from "./zh.ts";
 import { EXAM_HASH } from "#web/addresses/exam.ts";
+import NotKept from "../NotKept.svelte";
 import type { CourseProgress } from "../progress.svelte.ts";
 import { EXPLAIN_SLUG, type ExplainedTopic, POINT_RUNS } from "#web/addresses/revise.ts";
 import { type Explanation, EXPLANATION_LENGTH_MAX, explanationOf, saveExplanation } from "../explanations.ts";
@@ -28,7 +29,7 @@ const topic = $derived(NAMES.find((one) => one === name) ?? NAMES[0]!);
 const following = $derived(NAMES[NAMES.indexOf(topic) + 1]);
 const own = $derived(explanationOf(progress, topic));
 const hashFor = (topic: ExplainedTopic) => hashOf("learn", undefined, [EXPLAIN_SLUG, topic]);
-const save = (change: Partial<Explanation>) => saveExplanation(progress, topic, { ...own, ...change });
+const save = (change: Partial<Explanation>) => saveExplanation(progress, topic, change);
 const tick = (at: number) =>
   save({ ticked: own.ticked.includes(at) ? own.ticked.filter((one) => one !== at) : [...own.ticked, at] });
 
@@ -51,6 +52,7 @@ const revealLabel = $derived(own.text.trim() === "" ? text.giveUp : text.reveal)
       </a>
     {/each}
   </nav>
+  <NotKept {progress} />
   <div class="question" data-explain={topic}>
     <h2 class="text-xl"><label for="explanation">{all.topics[topic].question}</label></h2>
     <textarea

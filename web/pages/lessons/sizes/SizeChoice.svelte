@@ -1,12 +1,19 @@
 <script lang="ts">
 // The end of "Three or five?": the recommendation, each choice in Sizing, and the next lesson.
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
+import { lessonHash } from "#web/addresses/lessons.ts";
 import { hashOf } from "#web/addresses/place.ts";
 import type { LearnStrings } from "../en.ts";
 import NextOnPath from "../NextOnPath.svelte";
 import { takesFocus } from "../takes_focus.ts";
 
-let { lesson, text }: { readonly lesson: Lesson; readonly text: LearnStrings } = $props();
+interface Props {
+  readonly lesson: Lesson;
+  readonly text: LearnStrings;
+  /** Forgets the reader's answers. */
+  onagain(): void;
+}
+let { lesson, text, onagain }: Props = $props();
 const CHOICES = [
   { size: 3, sites: "1+1+1" },
   { size: 5, sites: "2+2+1" },
@@ -24,6 +31,9 @@ const CHOICES = [
   {/each}
   <p class="sub">{text.sizes.zones}</p>
   <NextOnPath {lesson} {text} />
+  <p>
+    <a class="touch-target" href={lessonHash(lesson, lesson.steps[0]!.id)} onclick={onagain}>{text.again}</a>
+  </p>
 </div>
 
 <style>

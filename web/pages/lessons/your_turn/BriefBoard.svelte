@@ -149,6 +149,7 @@ async function openInWatch({ recording }: Scene): Promise<void> {
           type="button"
           class="btn big"
           class:primary={scene === null}
+          data-once
           onclick={() => (play.isPlaying ? play.skip() : tryToBreak())}>
           {#if play.isPlaying}{text.skip}{:else if scene}<Icon
               name="undo" />{text.replay}{:else}{text.breakIt}{/if}

@@ -8,6 +8,7 @@ import { type BriefId, yourTurnHash } from "#web/addresses/your_turn.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { untrack } from "svelte";
 import { learnEn } from "../en.ts";
+import NotKept from "../NotKept.svelte";
 import type { CourseProgress } from "../progress.svelte.ts";
 import { explanationOf } from "../explanations.ts";
 import { learnZh } from "../zh.ts";
@@ -76,7 +77,7 @@ function otherBrief(present: number): BriefId {
       {#if !asked && (query.has("seed") || query.has("brief"))}<p class="warn mb-12" {@attach announced}>
           {words.unknown(PUZZLE_SEEDS.max)}
         </p>{/if}
-      {#if progress.error}<p class="warn mb-12">{text.notKept(progress.error.text)}</p>{/if}
+      <NotKept {progress} />
       <BriefBoard {id} {progress} learnText={text} nextLesson={ownCluster} {onward} />
       {#if id[0] === "seed"}<p class="sub mt-24">{words.seed(id[1])}</p>{/if}
       {#if earlier}

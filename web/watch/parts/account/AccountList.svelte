@@ -52,7 +52,14 @@ let list = $state<HTMLElement | null>(null);
 let height = $state(0);
 let followedTop = 0;
 
-const rows = $derived(isUnfolded ? chapters : foldRequests(chapters, chapters[current]?.id));
+const openedChapter = $derived(
+  openedId === null
+    ? undefined
+    : chapters.find((one) => one.sections.some(({ lines }) => lines.some(({ id }) => id === openedId))),
+);
+const rows = $derived(
+  isUnfolded ? chapters : foldRequests(chapters, chapters[current]?.id, openedChapter?.id),
+);
 const coveredIds = $derived(coveredLineIds(sections, shownMs));
 const isOpened = $derived(sections.some(({ lines }) => lines.some(({ id }) => id === openedId)));
 const last = $derived(sections.at(-1));

@@ -24,7 +24,7 @@ const REFUSALS: readonly Part["kind"][] = [
 ];
 
 const page = getPage();
-const { player, selection } = getSession();
+const { panels, player, selection } = getSession();
 const { outcome } = $derived(line);
 const subject = $derived("member" in outcome ? outcome.member : null);
 const rank = ({ member }: { member: typeof subject }) => (member === subject ? "" : names.one(member!));
@@ -37,6 +37,8 @@ const isReplaying = $derived(at >= 0);
 const nextMs = $derived(steps[at + 1]);
 const rules = $derived(rulesOf(outcome));
 let showsRule = $state(false);
+
+$effect(() => panels.noteExplanation());
 
 $effect(() => {
   const members = [...parts.filter(counts).map(({ member }) => member), subject ?? []].flat();

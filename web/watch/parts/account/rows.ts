@@ -9,8 +9,11 @@ export type Row<C> = C | { readonly id: string; readonly foldedCount: number };
 /** The newest requests of a series that stay visible. */
 const SHOWN_COUNT = 8;
 
-/** @param keptId a chapter that is never folded away. */
-export function foldRequests<C extends Chapter>(chapters: readonly C[], keptId?: number): readonly Row<C>[] {
+/** @param keptIds chapters that are never folded away. */
+export function foldRequests<C extends Chapter>(
+  chapters: readonly C[],
+  ...keptIds: (number | undefined)[]
+): readonly Row<C>[] {
   const groups: C[][] = [];
   for (const chapter of chapters) {
     const isRoutine = chapter.sections.every(({ heading, lines }) =>
@@ -22,7 +25,7 @@ export function foldRequests<C extends Chapter>(chapters: readonly C[], keptId?:
   return groups.flatMap((group): readonly Row<C>[] => {
     const folded = group.slice(1, -SHOWN_COUNT);
     if (folded.length < 2) return group;
-    const kept = folded.filter(({ id }) => id === keptId);
+    const kept = folded.filter(({ id }) => keptIds.includes(id));
     const more = { id: `after ${group[0]!.id}`, foldedCount: folded.length - kept.length };
     return [group[0]!, more, ...kept, ...group.slice(-SHOWN_COUNT)];
   });

@@ -87,6 +87,7 @@ const crashLabel = $derived.by(() => {
           type="button"
           class="btn"
           data-tool="crash"
+          data-once
           class:primary={!isBroken && (hasLeader || down.length > 0)}
           aria-disabled={!hasLeader && down.length === 0}
           onclick={crashOrRecover}>

@@ -1,0 +1,58 @@
+/// <reference lib="dom" />
+// Real double clicks and quick presses: the second never lands on a new control, and always counts on the same one.
+
+import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
+import { browserTest, newVisitor } from "../../support/browser.ts";
+import { accountOf } from "../../support/page_parts.ts";
+import { expect } from "../../support/shown.ts";
+import { openRun } from "../../support/watch_steps.ts";
+
+declare const flotilla: FlotillaConsole;
+
+const HUMAN = { delay: 65 };
+
+browserTest(
+  "a double click answers one question of the exam, and keys answer at any pace",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/learn/exam?seed=1`);
+
+    for (let number = 1; number <= 17; number++) {
+      await page.getByText(`Question ${number} of 19`).waitFor();
+      await page.locator("[data-answer]").first().dblclick(HUMAN);
+    }
+    for (let count = 0; count < 2; count++) await page.locator("[data-answer]").first().press("Enter");
+
+    await page.locator("[data-exam=done]").waitFor();
+  },
+);
+
+browserTest(
+  "quick presses of Write and Undo all count, but Crash does not become Restart",
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
+    await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
+    const writes = accountOf(page).getByText(/^You wrote x=/);
+
+    await page.locator("[data-tool=write]").click({ clickCount: 4, ...HUMAN });
+    await expect(writes).toHaveCount(4);
+    await page.locator("[data-tool=undo]").dblclick(HUMAN);
+    await expect(writes).toHaveCount(2);
+    await page.locator("[data-tool=crash]").dblclick(HUMAN);
+
+    await expect(page.locator("[data-tool=crash]")).toHaveText(/^Restart/);
+    await expect(accountOf(page).getByText(/^You restarted/)).toHaveCount(0);
+  },
+);
+
+browserTest("quick taps on Write all count", "blank", async ({ url }) => {
+  await using context = await newVisitor({ hasTouch: true });
+  const page = await context.newPage();
+  await openRun(page, url);
+  const { x, y } = (await page.locator("[data-tool=write]").boundingBox())!;
+
+  for (let count = 0; count < 4; count++) await page.touchscreen.tap(x + 20, y + 10);
+
+  await expect(accountOf(page).getByText(/^You wrote x=/)).toHaveCount(4);
+});
