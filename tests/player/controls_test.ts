@@ -75,7 +75,6 @@ pageTest("Share says so when a run is too long for a link", "blank", async ({ pa
   await page.getByRole("button", { name: "Share", exact: true }).click();
 
   await page.getByText("This run is too long for a link.").waitFor();
-  await page.getByText("include earlier values").waitFor();
   await expect(page.locator("[data-run-link]")).toHaveCount(0);
 });
 

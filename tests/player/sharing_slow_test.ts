@@ -2,6 +2,7 @@
 // What Share holds when the playhead is not at the end, and how it treats large runs.
 
 import assert from "node:assert/strict";
+import { Buffer } from "node:buffer";
 import type { Page } from "playwright-core";
 import { utf8 } from "#core/base/bytes.ts";
 import { readRunText, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
@@ -13,6 +14,7 @@ import { playShared, readRun } from "#workers/tools/run/saved_run.ts";
 import { pageTest } from "../support/in_process.ts";
 import { assertShown, expect } from "../support/shown.ts";
 import { SimulatedTab } from "../support/simulated_tab/tab.ts";
+import { openPlayground } from "../support/watch_steps.ts";
 import { opened, storyOf } from "./seen.ts";
 
 const linkIn = (path: string) => Deno.readTextFileSync(`tests/player/${path}`).trim();
@@ -24,7 +26,7 @@ async function share(page: Page): Promise<string> {
 }
 
 pageTest(
-  "a link from the past holds the later chapters, unless they are left out",
+  "a link from the past ends there, unless the sender chooses the whole run",
   "blank",
   async ({ page, url }) => {
     await page.goto(url + RELEASED);
@@ -32,11 +34,11 @@ pageTest(
     await page.locator(".track:not([data-at=now])").waitFor();
     const playheadMs = await page.evaluate(() => flotilla.run().nowMs);
 
-    const whole = await share(page);
-    await page.getByText("Its later chapters, and their values, are included.").waitFor();
-    await page.getByRole("checkbox", { name: "Leave out what comes later" }).check();
+    const cut = await share(page);
     await page.getByText("The shared run ends at this moment.").waitFor();
-    const cut = await page.locator("[data-run-link]").inputValue();
+    await page.getByRole("checkbox", { name: "Share the whole run" }).check();
+    await page.getByText("Its later chapters, and their values, are included.").waitFor();
+    const whole = await page.locator("[data-run-link]").inputValue();
 
     using _tab = new SimulatedTab(1);
     const stories = [];
@@ -45,6 +47,52 @@ pageTest(
       stories.push([Math.floor(reader.now()), /crashed/.test(storyOf(reader).account.join())]);
     }
     assert.deepEqual(stories, [[playheadMs, true], [playheadMs, false]]);
+  },
+);
+
+pageTest(
+  "a link, a file and an embed wait for a decision about a deleted key",
+  "site",
+  async ({ page, note }) => {
+    const press = (name: string) => page.getByRole("button", { name }).click();
+    const clipboard = () => page.evaluate(() => navigator.clipboard.readText());
+    await openPlayground(page);
+    await page.evaluate(async () =>
+      void [await flotilla.put("token", "MY-SECRET"), await flotilla.del("token")]
+    );
+    await page.reload();
+    await page.waitForFunction(() => flotilla.leader());
+    await page.evaluate(() => flotilla.put("x", "1"));
+
+    await press("Share");
+    await note("The question", page.locator("[data-unseen]"));
+    assert.equal(await clipboard(), "");
+    await press("Download this run");
+    await page.getByText("Nothing is saved yet.").waitFor();
+    const [download] = await Promise.all([
+      page.waitForEvent("download"),
+      press("Save a file without these keys"),
+    ]);
+    await press("Embed");
+    await page.locator("[data-unseen]").getByText("token").waitFor();
+    await expect(page.locator("[data-embed-lines]")).toHaveCount(0);
+    await press("Embed without these keys");
+    await expect(page.locator("[data-embed-lines]")).toHaveCount(2);
+    await press("Share");
+    await press("Copy a link without these keys");
+    await page.getByText("Link copied.").waitFor();
+    const clean = await clipboard();
+    await press("Share");
+    await press("Include them");
+    await page.getByText("Earlier values of these keys are included").waitFor();
+
+    const holdsSecret = async (shared: string) => {
+      const { from } = await readRun(shared);
+      const disks = from.slots.flatMap(({ disk }) => [...disk.files.values()].flat());
+      return disks.some((bytes) => Buffer.from(bytes).includes("MY-SECRET"));
+    };
+    const shared = [await download.path(), clean, await clipboard()];
+    assert.deepEqual(await Promise.all(shared.map(holdsSecret)), [false, false, true]);
   },
 );
 
@@ -63,7 +111,10 @@ pageTest("Share warns of a link that chat programs may cut short", "blank", asyn
 
   await page.goto(url + REWOUND);
   await assertShown(() => page.evaluate(() => flotilla.members().length), 5);
-  const { length } = await share(page);
+  await share(page);
+  await page.getByRole("checkbox", { name: "Share the whole run" }).check();
+  await page.locator("[data-later=included]").waitFor();
+  const { length } = await page.locator("[data-run-link]").inputValue();
 
   await page.getByText(`This link has ${length.toLocaleString("en")} characters`).waitFor();
 });

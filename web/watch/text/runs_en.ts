@@ -94,7 +94,7 @@ export const runsEn = {
     included: "The run goes on after this moment. Its later chapters, and their values, are included.",
     leftOut: "The shared run ends at this moment.",
   },
-  leaveOutLater: "Leave out what comes later",
+  includeLater: "Share the whole run, with what comes later",
   longLink: (length: number) =>
     `This link has ${
       length.toLocaleString("en")
@@ -104,7 +104,20 @@ export const runsEn = {
     dropped:
       "This run has grown too large to share from its beginning. A file starts from a recent state of the cluster.",
   },
-  earlierValues: "Links and files include earlier values, even of deleted keys.",
+  unseen: {
+    found:
+      "The cluster’s log still holds deleted or overwritten values that “What happened” does not mention. Their keys:",
+    nothingYet: { link: "Nothing is copied yet.", file: "Nothing is saved yet.", embed: "" },
+    without: {
+      link: "Copy a link without these keys",
+      file: "Save a file without these keys",
+      embed: "Embed without these keys",
+    },
+    include: "Include them",
+    leftOut: "These keys are left out:",
+    included: "Earlier values of these keys are included:",
+  },
+  fileHoldsMoment: "The file opens the cluster in its current state, without what led to it.",
   saved: "The run is saved as a file.",
   disagrees:
     "This run was replayed, but differs at that event from what its sender saw. It may come from another version.",

@@ -10,6 +10,7 @@ import IconButton from "#web/kit/IconButton.svelte";
 import FilePicker from "#web/kit/FilePicker.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import Lazy from "#web/kit/Lazy.svelte";
+import SharedContent from "./SharedContent.svelte";
 import { announced } from "#web/kit/announced.ts";
 
 /** `isBrief`: one button, whose box has the other ways to share. */
@@ -109,18 +110,15 @@ async function openChosen(file: File): Promise<void> {
               {text.longLink(shared.link.url.length)}
             </p>{/if}
         {/if}
-        {#if shared.later}
-          <p data-later={shared.later}>{text.later[shared.later]}</p>
-          <label class="hstack gap-8 touch-target">
-            <input
-              type="checkbox"
-              checked={shared.later === "leftOut"}
-              onchange={({ currentTarget }) => page.act(sharing.share(currentTarget.checked))} />
-            {text.leaveOutLater}
-          </label>
-        {/if}
+        {#if shared.isMoment && shared.done}<p class="sub">{text.fileHoldsMoment}</p>{/if}
+        <SharedContent
+          offer={shared}
+          choices={shared}
+          later={shared.later}
+          way={shared.way}
+          onchoose={(choices) =>
+            page.act(shared.way === "file" ? sharing.download(choices) : sharing.share(choices))} />
       {/if}
-      {#if part !== "etcd"}<p class="sub">{text.earlierValues}</p>{/if}
       <p class="acts hstack wrap gap-8">
         <button type="button" class="btn sm" onclick={() => page.act(sharing.download())}>
           {text.download}

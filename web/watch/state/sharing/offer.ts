@@ -12,15 +12,21 @@ import {
   stateQuery,
 } from "#workers/share/run_link.ts";
 import type { Player } from "../player/player.svelte.ts";
+import { type Cleared, screenMoment, screenRun } from "./screening.ts";
+import { ASK, type UnseenChoice } from "./unseen_choice.ts";
 import { type SharedRun, sharedRun } from "./shared_run.ts";
 
 export { runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
-export { sharedRun };
+export { screenRun, sharedRun };
 
 export interface Offer {
   readonly link: RunLink | null;
   /** Why a link cannot hold the whole run. With "dropped", a file cannot either. */
   readonly limit: "tooLong" | "dropped" | null;
+  /** There is no link until the sender has decided about these keys, which have values that the page does not show. */
+  readonly unseen?: readonly string[];
+  /** The keys that were taken out. */
+  readonly leftOut?: readonly string[];
 }
 
 export interface RunLink {
@@ -35,24 +41,39 @@ type UrlOf = (query: URLSearchParams) => string;
 /** A member's data beyond this size is not tried: a link would have to compress it more than eightyfold. */
 const DATA_BYTES_MAX = 1024 * 1024;
 
+export interface OfferOptions {
+  readonly endsAtPlayhead: boolean;
+  readonly urlOf: UrlOf;
+  readonly choice?: UnseenChoice;
+}
+
 export async function offerOf(
   player: Readonly<Player>,
-  { endsAtPlayhead, urlOf }: { readonly endsAtPlayhead: boolean; readonly urlOf: UrlOf },
+  { endsAtPlayhead, urlOf, choice = ASK }: OfferOptions,
 ): Promise<Offer> {
-  const { frame, isPast } = player, playheadMs = player.now();
-  let isTooLong = hasWrittenTooMuch(endsAtPlayhead ? frame : player.lane.cluster.frame);
+  const { frame, isPast, lane } = player, playheadMs = player.now();
+  let isTooLong = hasWrittenTooMuch(endsAtPlayhead ? frame : lane.cluster.frame);
   const fits = async (part: unknown) => !(isTooLong ||= !await fitsInLink(part));
   const shared = isTooLong ? null : await sharedRun(player, { endsAtPlayhead, fits });
-  const link = shared && await linkToRun(shared, urlOf);
-  if (link !== null) return { link, limit: null };
+  const whole = shared?.isWhole && !holdsTooMuch(shared.run) ? screenRun(shared, { lane, choice }) : null;
+  if (whole?.kind === "asks") return { link: null, limit: null, unseen: whole.keys };
+  const link = whole &&
+    await (whole.isMoment ? linkToMoment(whole.shared.run, urlOf) : linkToRun(whole.shared, urlOf));
+  if (link) return { link, limit: null, ...leftOutOf(whole!) };
+
+  const limit = isTooLong || shared!.isWhole ? "tooLong" : "dropped";
   // Before all members have started, a live cluster has no state to share.
-  const moment = isPast && !hasWrittenTooMuch(frame)
+  const run = isPast && !hasWrittenTooMuch(frame)
     ? await player.branchAt(playheadMs).catch(() => null)
     : shared?.run;
-  return {
-    link: moment ? await linkToMoment(moment, urlOf) : null,
-    limit: isTooLong || shared!.isWhole ? "tooLong" : "dropped",
-  };
+  if (!run || holdsTooMuch(run)) return { link: null, limit };
+  const moment = screenMoment(run, { lane, choice });
+  if (moment.kind === "asks") return { link: null, limit, unseen: moment.keys };
+  return { link: await linkToMoment(moment.shared.run, urlOf), limit, ...leftOutOf(moment) };
+}
+
+function leftOutOf({ leftOut }: Cleared): Pick<Offer, "leftOut"> {
+  return leftOut.length > 0 ? { leftOut } : {};
 }
 
 export async function linkToRun({ run, file, isWhole }: SharedRun, urlOf: UrlOf): Promise<RunLink | null> {

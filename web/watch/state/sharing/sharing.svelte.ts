@@ -1,4 +1,5 @@
-// What the Share box shows. Nothing is copied or saved unasked if it would tell less than the whole run.
+// What the Share box shows. Nothing is copied or saved unasked if it would tell less than the run up to this moment,
+// or hold values that the page does not show.
 
 import type { RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import type { Page } from "#web/app/page.svelte.ts";
@@ -8,8 +9,19 @@ import { saveFile } from "#web/kit/save_file.ts";
 import type { Player } from "../player/player.svelte.ts";
 import type { Lane } from "#web/watch/model/lane.ts";
 import type { Offer } from "./offer.ts";
+import { ASK, type UnseenChoice } from "./unseen_choice.ts";
 
-interface Shown extends Offer {
+/** What the sender has chosen. Each press of Share begins with the defaults. */
+export interface ShareChoices {
+  /** Leaves out the later chapters, and their values. */
+  readonly endsAtPlayhead: boolean;
+  readonly choice: UnseenChoice;
+}
+
+interface Shown extends Offer, ShareChoices {
+  readonly way: "link" | "file";
+  /** A saved file holds only the last moment, because the run could not be played without the keys. */
+  readonly isMoment?: boolean;
   /** What became of the part after the playhead; null if there is none. */
   readonly later: "included" | "leftOut" | null;
   readonly done: "copied" | "saved" | null;
@@ -25,6 +37,7 @@ export class Sharing {
 
   readonly #player: Readonly<Player>;
   readonly #page: Page;
+  #requestCount = 0;
 
   constructor(player: Readonly<Player>, page: Page) {
     this.#player = player;
@@ -49,41 +62,58 @@ export class Sharing {
     this.opened = lane;
   }
 
-  /** @param endsAtPlayhead leaves out the later chapters, and their values. */
-  async share(endsAtPlayhead = false): Promise<void> {
-    const { hasLater } = this;
-    this.isBusy = true;
-    const offer = await this.offer(endsAtPlayhead).finally(() => this.isBusy = false);
-    this.shown = {
-      ...offer,
-      later: !hasLater ? null : endsAtPlayhead ? "leftOut" : "included",
-      done: offer.limit === null && await copyText(offer.link!.url) ? "copied" : null,
-    };
+  /** A rewound run ends at the playhead. A scenario that has not played yet keeps its script. */
+  get defaults(): ShareChoices {
+    return { endsAtPlayhead: this.#player.isPast, choice: ASK };
   }
 
-  async offer(endsAtPlayhead = false): Promise<Offer> {
+  async share(choices = this.defaults): Promise<void> {
+    const later = this.#laterOf(choices), isWanted = this.#begin();
+    this.isBusy = true;
+    const offer = await this.offer(choices).finally(() => this.isBusy = false);
+    if (!isWanted()) return;
+    const isCopied = offer.limit === null && offer.link !== null && await copyText(offer.link.url);
+    this.shown = { ...offer, ...choices, way: "link", later, done: isCopied ? "copied" : null };
+  }
+
+  async offer(choices = this.defaults): Promise<Offer> {
     const { offerOf } = await import("./offer.ts");
     const urlOf = (query: URLSearchParams) => {
       const url = new URL(location.pathname, location.href);
       url.hash = hashOf("run", query);
       return inLanguage(url, this.#page.language);
     };
-    return await offerOf(this.#player, { endsAtPlayhead, urlOf });
+    return await offerOf(this.#player, { ...choices, urlOf });
   }
 
-  /** Leaves out the later chapters if the open box does. */
-  async download(): Promise<void> {
-    const endsAtPlayhead = this.shown?.later === "leftOut", { hasLater } = this;
-    const { runFileToText, sharedRun } = await import("./offer.ts");
-    const { file, isWhole } = await sharedRun(this.#player, { endsAtPlayhead });
-    const saves = isWhole || this.shown?.limit === "dropped";
+  /** @param choices by default, those of the open box. */
+  async download({ endsAtPlayhead, choice }: ShareChoices = this.shown ?? this.defaults): Promise<void> {
+    const choices = { endsAtPlayhead, choice }, { lane } = this.#player;
+    const shown = { ...choices, way: "file", link: null, later: this.#laterOf(choices) } as const;
+    const isWarned = this.shown?.limit === "dropped", isWanted = this.#begin();
+    const { runFileToText, screenRun, sharedRun } = await import("./offer.ts");
+    const shared = await sharedRun(this.#player, { endsAtPlayhead });
+    if (!isWanted()) return;
+    const limit = shared.isWhole ? null : "dropped";
+    const screened = screenRun(shared, { lane, choice });
+    if (screened.kind === "asks") {
+      return void (this.shown = { ...shown, limit, unseen: screened.keys, done: null });
+    }
+    const { shared: { file }, leftOut, isMoment } = screened;
+    const saves = shared.isWhole || isWarned;
     const name = `flotilla-${file.plan.seed.toString(16)}-${file.at?.eventNumber ?? 0}.json`;
     if (saves) saveFile(name, "application/json", runFileToText(file));
-    this.shown = {
-      link: null,
-      limit: isWhole ? null : "dropped",
-      later: !hasLater ? null : endsAtPlayhead ? "leftOut" : "included",
-      done: saves ? "saved" : null,
-    };
+    this.shown = { ...shown, limit, leftOut, isMoment, done: saves ? "saved" : null };
+  }
+
+  /** @returns whether no other request has come since. */
+  #begin(): () => boolean {
+    const number = ++this.#requestCount;
+    return () => number === this.#requestCount;
+  }
+
+  #laterOf({ endsAtPlayhead }: ShareChoices): Shown["later"] {
+    if (!this.hasLater) return null;
+    return endsAtPlayhead ? "leftOut" : "included";
   }
 }

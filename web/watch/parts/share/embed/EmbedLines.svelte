@@ -7,6 +7,7 @@ import { embedLinesZh } from "./zh.ts";
 import { panelStrings } from "#web/text/panels.ts";
 import CopyBlock from "#web/kit/CopyBlock.svelte";
 import { stillOfFrame } from "#core/cluster/timeline/classic_scenarios/mod.ts";
+import SharedContent from "../SharedContent.svelte";
 import { embedLines } from "./embed_lines.ts";
 import { stillSvg } from "./still_svg.ts";
 import { getPage } from "#web/app/page.svelte.ts";
@@ -15,21 +16,31 @@ const page = getPage();
 const { display, sharing } = getSession();
 const text = $derived(page.language === "zh" ? embedLinesZh : embedLinesEn);
 const copy = $derived(panelStrings(page.language).copy);
-/** Captured once, when they are first shown. */
-const link = untrack(() => sharing.offer());
+/** Captured when they are first shown, and at each choice. */
+let choices = $state.raw(untrack(() => sharing.defaults));
+const link = $derived.by(() => {
+  const chosen = choices;
+  return untrack(() => sharing.offer(chosen));
+});
 const hasLater = untrack(() => sharing.hasLater);
 const picture = untrack(() => stillSvg(stillOfFrame(display.frame)));
 </script>
 
 <div class="lines overflows">
   <p class="mb-4"><b>{text.lede}</b></p>
-  {#await link then { link: found, limit }}
-    {#if found === null}<p>{text.tooLong}</p>{:else}
+  {#await link then offer}
+    {@const { link: found, limit } = offer}
+    <SharedContent
+      {offer}
+      {choices}
+      later={!hasLater ? null : choices.endsAtPlayhead ? "leftOut" : "included"}
+      way="embed"
+      onchoose={(chosen) => (choices = chosen)} />
+    {#if found === null}{#if !offer.unseen}<p>{text.tooLong}</p>{/if}{:else}
       {@const lines = embedLines(found.url, picture, text)}
       <p class={limit ? "warn" : "sub"}>
         {limit && page.text.runs.limits[limit]}
         {page.text.runs.linkHolds[found.holds]}
-        {hasLater && found.holds === "run" ? page.text.runs.later.included : ""}
       </p>
       <h3 class="text-sm sub">{text.element}</h3>
       <div data-embed-lines="element"><CopyBlock command={lines.element} text={copy} /></div>
