@@ -29,6 +29,6 @@ export function folderProblem(root: string, task: string): string | null {
 
 function patternsOf(task: string): readonly RegExp[] {
   if (task === "preview") return [BREAKS_IMPORTS];
-  if (task === "play") return [BREAKS_IMPORTS, BREAKS_BUNDLING, BREAKS_ALIASES];
+  if (task === "play" || task === "serve") return [BREAKS_IMPORTS, BREAKS_BUNDLING, BREAKS_ALIASES];
   return [BREAKS_IMPORTS, BREAKS_BUNDLING];
 }

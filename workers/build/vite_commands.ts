@@ -1,9 +1,11 @@
 // The tasks `play`, `build` and `preview`. They take Vite's usual flags. Vite's own command line would answer
 // a mistake with a stack trace, and take a stray word for the folder to serve.
-// For require_site.js, `refresh` updates dist/, and `supply` prints the current site.
+// For require_site.js, `refresh` updates dist/, and `supply` prints the current site. `serve` is `play`
+// for a command that needs a server of its own, even if another one is running.
 
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
+import type { AddressInfo } from "node:net";
 import { resolve } from "node:path";
 import process from "node:process";
 import { setTimeout } from "node:timers/promises";
@@ -15,6 +17,8 @@ import { pathOf, SITE } from "../command/project.js";
 import { listenProblem, PORTS } from "../command/site/serve.js";
 import { encodeSite, readSite, type Site, writeSite } from "../command/site/site_files.js";
 import { requireSite } from "../command/site/require_site.js";
+import { openBrowser } from "../command/site/open_browser.js";
+import { alreadyRunningText, flotillaAt, otherPortText } from "./taken_port.ts";
 import { buildInMemory } from "./memory_build.ts";
 import { canStoreSite, currentSite, lockSite } from "./site_store.ts";
 import { isWritable, privateFolder } from "./writable.ts";
@@ -88,10 +92,10 @@ const [task, ...typed] = Deno.args;
 const args = typed.map((word, at) =>
   OPTIONAL_VALUES.includes(word) && (typed[at + 1] ?? "-").startsWith("-") ? `${word}=true` : word
 );
-onEndSignal(() => process.exit(task === "play" || task === "preview" ? 0 : 1));
+onEndSignal(() => process.exit(task === "play" || task === "serve" || task === "preview" ? 0 : 1));
 // Not `runTool`, which would escape Vite's colours.
 if (typed.some((word) => VITE_ONLY.test(word))) await runVite();
-else if (task === "play") await serveSources(readArguments(PLAY, args));
+else if (task === "play" || task === "serve") await serveSources(readArguments(PLAY, args));
 else if (task === "preview") await serveBuild(readArguments(PREVIEW, args));
 else if (task === "refresh") await refreshSite();
 else if (task === "supply") await supplySite();
@@ -117,6 +121,7 @@ async function runVite(): Promise<void> {
 }
 
 async function serveSources({ flags }: ArgumentsOf<typeof PLAY>): Promise<void> {
+  if (task === "play") await pointToRunningSite(flags);
   let hasFailed = false;
   const failures: Plugin = {
     name: "note-failures",
@@ -136,6 +141,7 @@ async function serveSources({ flags }: ArgumentsOf<typeof PLAY>): Promise<void> 
   const bundle = server.environments.client.bundledDev;
   while (bundle?.hasBuildOutput === false && !hasFailed) await setTimeout(BUNDLE_CHECK_MS);
   server.printUrls();
+  explainOtherPort(server.httpServer?.address(), flags.port);
   // A job that reads the terminal from the background is suspended, and the page would stop loading.
   if (!Deno.stdin.isTerminal() || isInBackground()) return;
   // This comes first, because the job may be suspended as soon as the shortcuts are printed.
@@ -152,6 +158,7 @@ function isInBackground(): boolean {
 }
 
 async function serveBuild({ flags }: ArgumentsOf<typeof PREVIEW>): Promise<void> {
+  await pointToRunningSite(flags);
   const site = await siteToPreview(resolve(pathOf("web"), flags.outDir));
   // Vite reads each file when it is requested, so it gets a copy that no build replaces.
   const outDir = privateFolder();
@@ -159,6 +166,25 @@ async function serveBuild({ flags }: ArgumentsOf<typeof PREVIEW>): Promise<void>
   const server = await preview({ ...configOf(flags), preview: serverOptions(flags), build: { outDir } })
     .catch((error) => cannotListen(error, flags));
   server.printUrls();
+  explainOtherPort(server.httpServer.address(), flags.port);
+}
+
+/** Ends this process if Flotilla is already served on the port. */
+async function pointToRunningSite(
+  { port, host, base, strictPort, open, "no-open": noOpen }: ServerFlags,
+): Promise<void> {
+  const url = strictPort ? null : await flotillaAt({ host, port, base });
+  if (url === null) return;
+  console.log(alreadyRunningText(url));
+  if (open !== null && open !== "false" && !noOpen) {
+    openBrowser(open === "true" ? url : new URL(open, url).href);
+  }
+  process.exit(0);
+}
+
+function explainOtherPort(address: AddressInfo | string | null | undefined, wanted: number): void {
+  const port = typeof address === "object" ? address?.port : undefined;
+  if (wanted !== 0 && port !== undefined && port !== wanted) console.log(otherPortText(wanted, port));
 }
 
 /** The last build, whatever its flags were. */

@@ -266,11 +266,13 @@ function withOwnPermissions([name, { permissions }]) {
 /**
  * The arguments of `deno` for a task of Vite, which runs in the root of a clone.
  *
- * @param {"play" | "build" | "preview" | "refresh" | "supply"} task
+ * @param {"play" | "serve" | "build" | "preview" | "refresh" | "supply"} task
  */
 export function viteArguments(task) {
   // V8's optimizing compiler costs more CPU than it saves while the development server starts.
-  const v8Flags = task === "play" ? ["--v8-flags=--no-turbofan,--min-semi-space-size=64"] : [];
+  const v8Flags = task === "play" || task === "serve"
+    ? ["--v8-flags=--no-turbofan,--min-semi-space-size=64"]
+    : [];
   return ["run", "-A", ...v8Flags, "workers/build/vite_task.ts", task];
 }
 

@@ -26,7 +26,7 @@ export async function servePage(served: string): Promise<ServedPage> {
 
 async function serveSources(): Promise<ServedPage> {
   const child = new Deno.Command(Deno.execPath(), {
-    args: viteArguments("play"),
+    args: viteArguments("serve"),
     cwd: pathOf(""),
     env: { NO_COLOR: "1" },
     stdin: "null",
