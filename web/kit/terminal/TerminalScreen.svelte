@@ -19,6 +19,9 @@ interface Props {
   row: Snippet<[Line]>;
   /** Renders the prompt. */
   prompt: Snippet;
+  /** Shown under the output, and at the end of the input line. */
+  below?: Snippet;
+  beside?: Snippet;
   text: {
     readonly output: string;
     readonly line: string;
@@ -30,7 +33,7 @@ interface Props {
   /** Called on Escape to move the focus away. If absent, the page handles Escape. */
   onleave?: () => void;
 }
-let { terminal, row, prompt, text, oncomplete, onleave }: Props = $props();
+let { terminal, row, prompt, below, beside, text, oncomplete, onleave }: Props = $props();
 
 /** The room that a list of completions needs above the line. */
 const LIST_HEIGHT = 244;
@@ -51,6 +54,7 @@ export function focus(): void {
 $effect(() => {
   void terminal.lines;
   void prompt;
+  void terminal.input;
   if (followed && screen) screen.scrollTop = screen.scrollHeight;
 });
 $effect(() => field?.focus({ preventScroll: true }));
@@ -103,6 +107,7 @@ function paste(event: ClipboardEvent): void {
       event.currentTarget.scrollHeight - 30)}
   onclick={() => getSelection()?.isCollapsed !== false && focus()}>
   {#each terminal.lines as line (line.id)}{@render row(line)}{/each}
+  {@render below?.()}
   <form class="input hstack stretch gap-8 relative" onsubmit={(event) => event.preventDefault()}>
     <label for="terminal-line">{@render prompt()}</label>
     <input
@@ -122,6 +127,7 @@ function paste(event: ClipboardEvent): void {
       aria-controls="terminal-completion"
       aria-autocomplete="list"
       aria-activedescendant={terminal.completion === null ? undefined : `completion-${terminal.chosen}`} />
+    {@render beside?.()}
     {#if terminal.completion}<Completion
         completion={terminal.completion}
         chosen={terminal.chosen}

@@ -4,7 +4,8 @@ import { toHex, utf8 } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import { kvModel, type KvOperation, kvOperations } from "#core/cluster/verification/kv_model.ts";
 import { checkLinearizable } from "#core/cluster/verification/linearizability.ts";
-import type { KeyValue, RangeResponse } from "#core/member/kv/requests.ts";
+import { keyTextOf } from "#core/member/kv/key_text.ts";
+import type { KeyValue, RangeResponse, RequestOp } from "#core/member/kv/requests.ts";
 import type { ClientRequestRecord } from "./moment.ts";
 
 export type KeyVerdict =
@@ -13,7 +14,10 @@ export type KeyVerdict =
   | { readonly kind: "violation"; readonly requestId: number; readonly order: readonly number[] }
   /** Only serializable reads violate linearizability. `order` explains all other responses. */
   | { readonly kind: "stale"; readonly reads: readonly StaleRead[]; readonly order: readonly number[] }
-  | { readonly kind: "unknown"; readonly why: "middle" | "many" | "beyond" };
+  | { readonly kind: "unknown"; readonly why: "middle" | "many" | Unmodelled };
+
+/** What can change a key in ways that the check of one key does not cover. */
+type Unmodelled = "txn" | "range" | "lease" | "keptValue";
 
 /** A serializable read that missed a change which a client had already observed before the read began. */
 export interface StaleRead {
@@ -112,13 +116,20 @@ function checkOperations(
   baseline: RangeResponse | "empty" | null,
   isCut: boolean,
 ): Exclude<KeyVerdict, { readonly kind: "stale" }> {
-  // A transaction or a range deletion may change this key together with others: then the key cannot be
-  // checked alone.
-  if (operations.some(({ request, outcome }) => outcome !== "failed" && touchesMore(request))) {
-    return { kind: "unknown", why: "beyond" };
-  }
   const own = operations.filter((operation) => keyOf(operation) === key);
   const known = baseline === "empty" ? null : baseline?.kvs.find((kv) => decodeKey(kv.key) === key) ?? null;
+  const [why] = operations.flatMap(({ request, outcome }) =>
+    outcome === "failed" ? [] : unmodelledIn(request, key) ?? []
+  );
+  if (why !== undefined) return { kind: "unknown", why };
+  // Its lease may be older than the history.
+  const isLeased = (kv: KeyValue | null | undefined) => Boolean(kv?.lease);
+  const results = own.map(({ response }) =>
+    response === null || isEtcdError(response) ? null : response.result
+  );
+  if (isLeased(known) || results.some((result) => result?.kind === "range" && isLeased(result.kvs[0]))) {
+    return { kind: "unknown", why: "lease" };
+  }
   let start = { state: stateOf(key, known), operations: own as readonly ClientRequestRecord[] };
   if (baseline === null || isCut || own.length > CHECKED_OPERATIONS_MAX) {
     const rebased = rebaseOnRead(key, own);
@@ -187,10 +198,24 @@ function stateOf(key: string, kv: KeyValue | null): KeyStates {
   ]]);
 }
 
-function touchesMore(request: ClientRequestRecord["request"]): boolean {
-  return request.kind === "txn" || (request.kind === "deleteRange" && request.rangeEnd.length > 0) ||
-    (request.kind === "put" && (request.lease !== "" || request.ignoreValue || request.ignoreLease)) ||
-    request.kind === "leaseRevoke";
+/** Null if the request cannot change this key, or the check covers how it does. */
+function unmodelledIn(request: ClientRequestRecord["request"], key: string): Unmodelled | null {
+  if (request.kind === "txn") return mayWrite(request, key) ? "txn" : null;
+  if (request.kind === "deleteRange") {
+    return request.rangeEnd.length > 0 && mayWrite(request, key) ? "range" : null;
+  }
+  if (request.kind !== "put" || !mayWrite(request, key)) return null;
+  if (request.lease !== "" || request.ignoreLease) return "lease";
+  return request.ignoreValue ? "keptValue" : null;
+}
+
+function mayWrite(op: RequestOp, key: string): boolean {
+  if (op.kind === "txn") return [...op.success, ...op.failure].some((one) => mayWrite(one, key));
+  if (op.kind === "range") return false;
+  if (op.kind === "put" || op.rangeEnd.length === 0) return decodeKey(op.key) === key;
+  const [text, from, end] = [keyTextOf(utf8(key)), keyTextOf(op.key), keyTextOf(op.rangeEnd)];
+  // A key that is no text has lost its bytes, so any range may hold it.
+  return key.includes("\ufffd") || (from <= text && (end === "\0" || text < end));
 }
 
 const decoder = new TextDecoder();

@@ -105,9 +105,13 @@ function valueOf(operation: ClientRequestRecord): string | null {
 }
 function labelOf(operation: ClientRequestRecord): string {
   const { request, outcome } = operation;
-  if (request.kind === "put") return text.put(valueOf(operation)!);
+  if (request.kind === "put") {
+    const label = text.put(valueOf(operation)!);
+    return request.lease === "" ? label : text.withLease(label);
+  }
   if (request.kind === "deleteRange") return text.del;
-  return text.get(outcome === "ok" ? (valueOf(operation) ?? "∅") : "");
+  const label = text.get(outcome === "ok" ? (valueOf(operation) ?? "∅") : "");
+  return request.kind === "range" && request.revision > 0 ? text.atRevision(label, request.revision) : label;
 }
 function titleOf(operation: ClientRequestRecord): string {
   const why =

@@ -41,6 +41,21 @@ export const drawersPanelsEn = {
     greeting:
       "# etcdctl for this tab’s cluster. Tab completes, ↑ recalls, Ctrl+C cancels, help lists the commands.",
     paused: "The cluster is paused. It will respond when you resume.",
+    stop: "Stop",
+    queued: "waits for the running command",
+    notRun: (line: string) => `not run: ${line} (↑ recalls it)`,
+    watchFollows: "another branch of the run is on the stage; the watch goes on there",
+    leftBehind: {
+      request:
+        "another branch of the run is on the stage, so no response will come; “What happened” shows whether the request took effect there",
+      recording: "a recorded run is on the stage, and this command would change it, so it has ended",
+      cluster: "another cluster is on the stage, so the command has ended",
+    },
+    endpointMoved: (gone: string, name: string) => `${gone} is not a member here; commands now go to ${name}`,
+    leaseTakes: (o: { ttl: number; slowdown: number; seconds: number }) =>
+      `the clock runs at 1/${o.slowdown} speed, so these ${o.ttl} s take about ${
+        o.seconds < 120 ? `${o.seconds} s` : `${Math.round(o.seconds / 60)} min`
+      }; raise the speed to see the lease expire sooner`,
     noEndpoint: (endpoint: string) => `no member is listening at ${endpoint}`,
     downloaded: (name: string) => `${name} is in your downloads: a real etcd can be restored from it`,
     twin: "On a real cluster",
@@ -112,7 +127,10 @@ export const drawersPanelsEn = {
     open: {
       middle: "Not checked: the start is missing",
       many: "Not checked: too many concurrent requests",
-      beyond: "Not checked: it has transactions",
+      txn: "Not checked: a transaction writes this key",
+      range: "Not checked: a range deletion covers this key",
+      lease: "Not checked: this key has a lease, which can delete it",
+      keptValue: "Not checked: a put used --ignore-value",
     },
     jump: "Jump to the first violation",
     newest: "Newest",
@@ -120,6 +138,8 @@ export const drawersPanelsEn = {
     whole: "The whole history",
     put: (value: string) => `put ${value}`,
     get: (value: string) => (value === "" ? "get" : `get ${value}`),
+    withLease: (label: string) => `${label} (lease)`,
+    atRevision: (label: string, revision: number) => `${label} (rev ${revision})`,
     del: "del",
     outcomes: {
       ok: "succeeded",

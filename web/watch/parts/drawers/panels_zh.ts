@@ -26,6 +26,20 @@ export const drawersPanelsZh: typeof drawersPanelsEn = {
     completion: "这个词可以是",
     greeting: "# 这个标签页里的 etcdctl。Tab 补全，↑ 找回，Ctrl+C 停止，help 列出命令。",
     paused: "集群已暂停，继续运行后才会响应。",
+    stop: "停止",
+    queued: "等待当前命令结束",
+    notRun: (line) => `未执行：${line}（按 ↑ 找回）`,
+    watchFollows: "画面已切换到这次运行的另一个分支，监听在那里继续",
+    leftBehind: {
+      request: "画面已切换到这次运行的另一个分支，不会再有响应；请求在那里是否生效，请看“发生了什么”",
+      recording: "画面已切换到一段录制好的运行，这条命令会改变它，所以已结束",
+      cluster: "画面已切换到另一个集群，命令已结束",
+    },
+    endpointMoved: (gone, name) => `${gone} 不是这里的成员，命令改为发给 ${name}`,
+    leaseTakes: ({ ttl, slowdown, seconds }) =>
+      `时钟以 1/${slowdown} 的速度运行，这 ${ttl} 秒实际约需 ${
+        seconds < 120 ? `${seconds} 秒` : `${Math.round(seconds / 60)} 分钟`
+      }；调高速度可以更快看到租约过期`,
     noEndpoint: (endpoint) => `没有成员在 ${endpoint} 接受客户端`,
     downloaded: (name: string) => `${name} 已下载：真正的 etcd 可以从它恢复`,
     twin: "在真实的集群上",
@@ -99,7 +113,10 @@ export const drawersPanelsZh: typeof drawersPanelsEn = {
     open: {
       middle: "未判定：历史从中途开始",
       many: "未判定：同时的操作太多",
-      beyond: "未判定：其中有事务",
+      txn: "未判定：有事务写这个键",
+      range: "未判定：有范围删除涉及这个键",
+      lease: "未判定：这个键绑定了租约，可能随租约一起删除",
+      keptValue: "未判定：有写入使用了 --ignore-value",
     },
     jump: "跳到第一个错误",
     newest: "最新",
@@ -107,6 +124,8 @@ export const drawersPanelsZh: typeof drawersPanelsEn = {
     whole: "完整的历史",
     put: (value) => `写 ${value}`,
     get: (value) => (value === "" ? "读" : `读 ${value}`),
+    withLease: (label) => `${label}（租约）`,
+    atRevision: (label, revision) => `${label}（修订版本 ${revision}）`,
     del: "删除",
     outcomes: {
       ok: "已响应",

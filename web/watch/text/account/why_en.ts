@@ -147,23 +147,27 @@ export function why(outcome: Outcome, n: Names): string {
         (isLate
           ? " Its client had already got an error, which does not mean that a request failed."
           : " Then the client was told that it had succeeded."),
-    read: ({ member, applied, basis }) =>
-      byKind({
-        confirmed: ({ leader, tally }) =>
-          tally.count < (tally.needed ?? 0)
-            ? `${n.one(leader)} allowed the read without hearing from a quorum, so the value may be stale.`
-            : `${n.one(leader)} first confirmed with a quorum (${
-              quorum(tally)
-            }) that it was still the leader. So the value includes every write that finished before the read began.`,
-        local: ({ newer }) =>
-          `A serializable read asks no other member. ${
-            n.one(member)
-          } had applied the log up to entry ${applied}` +
-          (newer
-            ? `, and the newer value was in entry ${newer.index}.`
-            : ", and could not know whether more was committed."),
-        unknown: () => "This recording does not reveal who confirmed the leader.",
-      }, basis),
+    read: ({ member, applied, basis, revision }) =>
+      revision
+        ? `The client asked for revision ${revision}. ${
+          n.one(member)
+        } answered from its history, so later writes do not count, and the value is not stale.`
+        : byKind({
+          confirmed: ({ leader, tally }) =>
+            tally.count < (tally.needed ?? 0)
+              ? `${n.one(leader)} allowed the read without hearing from a quorum, so the value may be stale.`
+              : `${n.one(leader)} first confirmed with a quorum (${
+                quorum(tally)
+              }) that it was still the leader. So the value includes every write that finished before the read began.`,
+          local: ({ newer }) =>
+            `A serializable read asks no other member. ${
+              n.one(member)
+            } had applied the log up to entry ${applied}` +
+            (newer
+              ? `, and the newer value was in entry ${newer.index}.`
+              : ", and could not know whether more was committed."),
+          unknown: () => "This recording does not reveal who confirmed the leader.",
+        }, basis),
     refused: ({ member, error }) => `${n.one(member)} answered “${error}”. ${REFUSALS[refusalOf(error)]}`,
     noCampaign: ({ why }) => NO_CAMPAIGN[why],
     transferred: ({ member, wasLeader }) =>

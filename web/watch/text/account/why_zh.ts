@@ -131,19 +131,23 @@ export function why(outcome: Outcome, n: Names): string {
     committed: ({ commit, isLate }) =>
       commit === null ? "这份记录没有给出哪些磁盘保存了该条目。" : commitment(commit, n) +
         (isLate ? "那时客户端已经收到了错误，但报错不代表请求失败。" : "随后客户端收到了成功的响应。"),
-    read: ({ member, applied, basis }) =>
-      byKind({
-        confirmed: ({ leader, tally }) =>
-          tally.count < (tally.needed ?? 0)
-            ? `${n.one(leader)} 没有得到多数派的确认就允许了读取，结果可能已过期。`
-            : `${n.one(leader)} 先向${
-              quorum(tally)
-            }确认了自己仍是领导者，所以读取开始前完成的写入都已包含在结果中。`,
-        local: ({ newer }) =>
-          `串行读不询问其他成员。${n.one(member)} 只应用到第 ${applied} 条，` +
-          (newer ? `而新值在第 ${newer.index} 条中。` : "无法知道之后是否还有提交。"),
-        unknown: () => "这份记录没有给出是谁确认了领导者。",
-      }, basis),
+    read: ({ member, applied, basis, revision }) =>
+      revision
+        ? `客户端指定了修订版本 ${revision}。${
+          n.one(member)
+        } 从历史中取出当时的值，之后的写入与它无关，所以这不是过期读。`
+        : byKind({
+          confirmed: ({ leader, tally }) =>
+            tally.count < (tally.needed ?? 0)
+              ? `${n.one(leader)} 没有得到多数派的确认就允许了读取，结果可能已过期。`
+              : `${n.one(leader)} 先向${
+                quorum(tally)
+              }确认了自己仍是领导者，所以读取开始前完成的写入都已包含在结果中。`,
+          local: ({ newer }) =>
+            `串行读不询问其他成员。${n.one(member)} 只应用到第 ${applied} 条，` +
+            (newer ? `而新值在第 ${newer.index} 条中。` : "无法知道之后是否还有提交。"),
+          unknown: () => "这份记录没有给出是谁确认了领导者。",
+        }, basis),
     refused: ({ member, error }) => `${n.one(member)} 返回了“${error}”。${REFUSALS[refusalOf(error)]}`,
     noCampaign: ({ why }) => NO_CAMPAIGN[why],
     transferred: ({ member, wasLeader }) =>

@@ -53,6 +53,20 @@ let screen: { focus(): void } | undefined = $state();
       {#snippet row(line: TerminalLine)}<pre class={line.kind}>{#if line.kind === "typed"}<i
               >$ </i>{/if}{line.text}</pre>{/snippet}
       {#snippet prompt()}{terminal.prompt ?? (terminal.busy ? "…" : "$")}{/snippet}
+      {#snippet below()}
+        {#each terminal.pending as line, at (at)}<pre
+            class="note"
+            data-queued>{line}  # {text.queued}</pre>{/each}
+      {/snippet}
+      {#snippet beside()}
+        {#if terminal.busy}<button
+            type="button"
+            class="btn sm no-shrink"
+            data-act="stop-command"
+            onclick={() => terminal.interrupt()}>
+            {text.stop}
+          </button>{/if}
+      {/snippet}
     </TerminalScreen>
     <!-- Members answer only while time passes. -->
     {#if terminal.busy && display.frame.clock.paused}<p

@@ -1,5 +1,5 @@
 // The terminal: its lines, its input and the running command. The commands are defined in core; this class
-// carries out their steps on the cluster of this page.
+// carries out their steps on the run that is on the stage.
 
 import { assert, violated } from "#core/base/assert.ts";
 import { fromUtf8 } from "#core/base/bytes.ts";
@@ -21,11 +21,12 @@ import {
 } from "#core/etcd/ctl/mod.ts";
 import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
 import { panelStrings } from "#web/text/panels.ts";
-import { leaderOf, memberByName } from "#core/cluster/frame/reading.ts";
+import { isUp, leaderOf, memberByName } from "#core/cluster/frame/reading.ts";
 import { lessonCommandsFor } from "./lesson_commands.ts";
 import { LineInput } from "#web/kit/terminal/line_input.svelte.ts";
 import { saveFile } from "#web/kit/save_file.ts";
 import type { Session } from "#web/watch/state/session.ts";
+import { type Lane, rootOf } from "#web/watch/model/lane.ts";
 import { type Reason, reasonOf } from "#core/base/reason.ts";
 
 export interface TerminalLine {
@@ -40,10 +41,15 @@ const HISTORY_KEY = "flotilla.terminal";
 /** Real milliseconds between two checks during a wait in virtual time. */
 const WAIT_POLL_MS = 50;
 
-/** Ends the current wait of a command that is interrupted. */
+/** Ends the current wait of a command that is interrupted. Its message is the line to print. */
 class Interrupted extends Error {
   override name = "Interrupted";
 }
+
+type WatchStep = Extract<CtlStep, { kind: "watch" }>;
+
+/** Why a command cannot go on with the run that has come on the stage. */
+type LeftBehind = "request" | "recording" | "cluster";
 
 /** The state of one running command. Another part of the page can run a job alongside the terminal's own. */
 class Job {
@@ -51,12 +57,31 @@ class Job {
   pressId: number | null = null;
   isOver = false;
   onLine: ((line: string | null) => void) | null = null;
-  interrupt: (() => void) | null = null;
+  /** Rejects when the command is interrupted. */
+  readonly interruption = Promise.withResolvers<never>();
+  /** The step that it is waiting for. */
+  step: CtlStep["kind"] | null = null;
+  /** That step began in the past, or while a branch was being made, so it belongs to the branch that comes next. */
+  awaitsBranch = false;
+  /** Counts the runs that it has followed. */
+  runCount = 0;
+  watched: WatchStep | null = null;
+  /** The time to live, in seconds, of the last lease that a response named. */
+  leaseTtl = 0;
   watchUpdates: WatchUpdate[] = [];
   onUpdate: ((update: WatchUpdate) => void) | null = null;
   stopWatch: (() => void) | null = null;
   /** Called when a command that runs until it is interrupted has been accepted. */
   onAccepted: (() => void) | null = null;
+
+  constructor() {
+    // Nothing awaits it between two steps.
+    this.interruption.promise.catch(() => {});
+  }
+
+  interrupt(line: string): void {
+    this.interruption.reject(new Interrupted(line));
+  }
 }
 
 type Deps = Pick<Session, "page" | "player" | "presses" | "clients" | "operator">;
@@ -66,6 +91,8 @@ export class Terminal extends LineInput {
   /** The prompt of the running command; null when it expects no input. */
   prompt: string | null = $state(null);
   busy = $state(false);
+  /** Lines that were typed or pasted, and have not run yet. */
+  pending: readonly string[] = $state.raw([]);
   /** The member that receives requests when a command names none. */
   endpoint: string = $state("");
   /** The last command line, for which the page shows the equivalent on a real cluster. */
@@ -76,8 +103,7 @@ export class Terminal extends LineInput {
   readonly #files = new Map<string, Uint8Array<ArrayBuffer>>();
   #nextId = 1;
   #nextWatchId = 1;
-  /** Pasted lines that have not run yet. */
-  #pending: string[] = [];
+  readonly #jobs = new Set<Job>();
   /** The command that reads the terminal's lines; null when none runs. */
   #foreground: Job | null = null;
 
@@ -102,18 +128,40 @@ export class Terminal extends LineInput {
     const lines = [...pastedLines(this.input + text)];
     const rest = lines.pop() ?? "";
     this.input = "";
-    this.#pending.push(...lines);
     if (rest.trim() !== "" && lines.length === 0) this.input = rest;
-    else if (rest !== "") this.#pending.push(rest);
+    else this.pending = [...this.pending, ...lines, ...rest === "" ? [] : [rest]];
     this.#runPending();
   }
 
   interrupt(): void {
     this.completion = null;
-    this.#pending = [];
-    if (this.#foreground !== null) return this.#foreground.interrupt?.();
+    if (this.#foreground !== null) return this.#foreground.interrupt("^C");
+    this.#dropPending();
     this.#print("typed", `${this.input}^C`);
     this.input = "";
+  }
+
+  /** Called when another run comes on the stage. Its commands go on there, or end and say why. */
+  follow(lane: Lane, isSameCluster: boolean): void {
+    for (const job of this.#jobs) {
+      const why = whyLeftBehind(job, lane, isSameCluster);
+      job.awaitsBranch = false;
+      job.runCount += 1;
+      job.stopWatch?.();
+      if (why !== null) job.interrupt(`# ${this.#text.leftBehind[why]}`);
+      else if (job.watched !== null) {
+        this.#print("note", `# ${this.#text.watchFollows}`);
+        this.#openWatch({ ...job.watched, create: { ...job.watched.create, startRevision: 0 } }, job, true);
+      }
+    }
+  }
+
+  /** Moves the endpoint if its member has left the cluster. A stopped member stays, to show how commands fail. */
+  keepEndpointIn(frame: ClusterFrame): void {
+    const { members } = frame, gone = this.endpoint;
+    if (members.length === 0 || members.some(({ name }) => name === gone)) return;
+    this.endpoint = (leaderOf(frame) ?? members.find(isUp) ?? members[0]!).name;
+    if (gone !== "") this.#print("note", `# ${this.#text.endpointMoved(gone, this.endpoint)}`);
   }
 
   clear(): void {
@@ -145,16 +193,31 @@ export class Terminal extends LineInput {
       return answer(line);
     }
     if (this.busy) {
-      this.#pending.push(line);
+      this.pending = [...this.pending, line];
       return;
     }
     void this.#run(line);
   }
 
   #runPending(): void {
-    while (this.#pending.length > 0 && (this.#foreground?.onLine || !this.busy)) {
-      this.#handleLine(this.#pending.shift()!);
+    while (this.pending.length > 0 && (this.#foreground?.onLine || !this.busy)) {
+      this.#handleLine(this.#takePending()!);
     }
+  }
+
+  #takePending(): string | undefined {
+    const [first, ...rest] = this.pending;
+    this.pending = rest;
+    return first;
+  }
+
+  /** As in a shell, the lines behind an interrupted command do not run. They are named, and can be recalled. */
+  #dropPending(): void {
+    for (const line of this.pending.filter((one) => one.trim() !== "")) {
+      this.remember(line);
+      this.#print("note", `# ${this.#text.notRun(line)}`);
+    }
+    this.pending = [];
   }
 
   /**
@@ -190,6 +253,7 @@ export class Terminal extends LineInput {
     const job = new Job();
     job.onAccepted = () => this.lastCommand = command;
     this.#foreground ??= job;
+    this.#jobs.add(job);
     this.busy = true;
     const { members } = this.#deps.player.frame;
     const world = {
@@ -204,13 +268,16 @@ export class Terminal extends LineInput {
       run = (isEtcd ? (await import("#core/etcd/ctl/etcd_line.ts")).runEtcdLine : runLine)(line, world);
       // A line that failed is no command to take to a real cluster.
       this.lastCommand = await this.#drive(run, job) === EXIT.success ? command : previous;
+      this.#explainLease(job.leaseTtl);
     } catch (error) {
       // Whatever went wrong, the terminal takes the next line.
-      if (error instanceof Interrupted) this.#print("note", "^C");
+      if (error instanceof Interrupted) this.#print("note", error.message);
       else this.#note(reasonOf(error));
+      if (error instanceof Interrupted && this.#foreground === job) this.#dropPending();
     } finally {
       run?.return(EXIT.interrupted);
       job.isOver = true;
+      this.#jobs.delete(job);
       job.stopWatch?.();
     }
     if (this.#foreground !== job) return;
@@ -226,10 +293,19 @@ export class Terminal extends LineInput {
       const next = run.next(resume);
       if (next.done === true) return next.value;
       if (next.value.kind === "watchNext" || next.value.kind === "wait") job.onAccepted?.();
-      const { promise: interrupted, reject } = Promise.withResolvers<never>();
-      job.interrupt = () => reject(new Interrupted());
-      resume = await Promise.race([this.#executeStep(next.value, job), interrupted]);
+      const { player } = this.#deps;
+      job.step = next.value.kind;
+      job.awaitsBranch = player.isPast || Boolean(player.branching);
+      resume = await Promise.race([job.interruption.promise, this.#executeStep(next.value, job)]);
     }
+  }
+
+  /** The stage plays far slower than real time, so a short lease would seem never to expire. */
+  #explainLease(ttl: number): void {
+    if (ttl <= 0) return;
+    const { scale } = this.#deps.player.frame.clock, slowdown = Math.round(1 / scale);
+    if (slowdown < 2) return;
+    this.#print("note", `# ${this.#text.leaseTakes({ ttl, slowdown, seconds: Math.round(ttl / scale) })}`);
   }
 
   async #executeStep(step: CtlStep, job: Job): Promise<CtlResume> {
@@ -273,9 +349,11 @@ export class Terminal extends LineInput {
         id: this.#pressIdOf(job),
         isLast: true,
       });
+      const result = isEtcdError(response) ? null : response.result;
+      if (result?.kind === "leaseGrant" || result?.kind === "leaseTimeToLive") job.leaseTtl = result.ttl;
       return { kind: "answered", response, tookMs: this.#deps.player.now() - beganMs };
     } catch (error) {
-      this.#note(reasonOf(error));
+      if (!job.isOver) this.#note(reasonOf(error));
       return { kind: "unreachable" };
     }
   }
@@ -288,7 +366,7 @@ export class Terminal extends LineInput {
     // Only the foreground job receives typed input.
     if (job !== this.#foreground) return Promise.resolve(null);
     if (prompt !== "") this.#print("note", prompt);
-    const pasted = this.#pending.shift();
+    const pasted = this.#takePending();
     if (pasted !== undefined) {
       this.#print("typed", pasted);
       return Promise.resolve(pasted);
@@ -299,10 +377,10 @@ export class Terminal extends LineInput {
     });
   }
 
-  /** Waits in the cluster's time, so a paused clock pauses the wait as well. */
+  /** Waits in the cluster's time, so a paused clock pauses the wait as well. Another run has another clock. */
   async #wait(ms: number, job: Job): Promise<undefined> {
-    const endMs = this.#deps.player.now() + ms;
-    while (this.#deps.player.now() < endMs && !job.isOver) {
+    const endMs = this.#deps.player.now() + ms, { runCount } = job;
+    while (this.#deps.player.now() < endMs && !job.isOver && job.runCount === runCount) {
       await new Promise((resolve) => setTimeout(resolve, WAIT_POLL_MS));
     }
     return undefined;
@@ -358,38 +436,48 @@ export class Terminal extends LineInput {
     return panelStrings(this.#deps.page.language).terminal;
   }
 
-  #watch(step: Extract<CtlStep, { kind: "watch" }>, job: Job): Promise<WatchUpdate> {
-    const member = memberAt(this.#deps.player.frame, step.endpoint);
-    const id = this.#nextWatchId++;
-    const { clients } = this.#deps;
+  #watch(step: WatchStep, job: Job): Promise<WatchUpdate> {
+    job.stopWatch?.();
     job.watchUpdates = [];
+    job.watched = step;
+    this.#openWatch(step, job, false);
+    return nextWatchUpdate(job);
+  }
+
+  /** @param isResumed the command has already got the response that confirms its watch. */
+  #openWatch({ endpoint, create }: WatchStep, job: Job, isResumed: boolean): void {
+    const member = memberAt(this.#deps.player.frame, endpoint);
+    const { clients } = this.#deps;
+    let isOpen = true;
     const notify = (update: WatchUpdate): void => {
       if (job.onUpdate === null) job.watchUpdates.push(update);
       else job.onUpdate(update);
     };
-    if (member === null) return Promise.resolve({ kind: "ended" });
+    const end = (line: string): void => {
+      if (!isOpen) return;
+      this.#print("note", `# ${line}`);
+      notify({ kind: "ended" });
+    };
+    if (member === null) return end(this.#text.noEndpoint(endpoint));
     try {
-      const note = { id, client: "shell", what: fromUtf8(step.create.key), lastRevision: 0 };
-      const stop = this.#deps.player.watch(member.name, step.create, (response) => {
-        const last = isEtcdError(response) || response.result.kind !== "watch"
-          ? undefined
-          : response.result.events.at(-1);
+      const note = { id: this.#nextWatchId++, client: "shell", what: fromUtf8(create.key), lastRevision: 0 };
+      const stop = this.#deps.player.watch(member.name, create, (response) => {
+        const result = isEtcdError(response) || response.result.kind !== "watch" ? null : response.result;
+        const last = result?.events.at(-1);
+        if (!isOpen || (isResumed && result?.created && !result.cancelled)) return;
         if (last !== undefined) clients.listWatch({ ...note, lastRevision: last.kv.modRevision });
         notify({ kind: "response", response });
-      }, (why) => {
-        this.#note(why);
-        notify({ kind: "ended" });
-      });
+      }, (why) => end(this.#deps.page.text.reason(why)));
       clients.listWatch(note);
       job.stopWatch = () => {
+        isOpen = false;
+        job.stopWatch = null;
         stop();
-        clients.unlistWatch(id);
+        clients.unlistWatch(note.id);
       };
     } catch (error) {
-      this.#note(reasonOf(error));
-      return Promise.resolve({ kind: "ended" });
+      end(this.#deps.page.text.reason(reasonOf(error)));
     }
-    return nextWatchUpdate(job);
   }
 
   /** Prints a translated remark from the page itself, as opposed to program output. */
@@ -400,6 +488,18 @@ export class Terminal extends LineInput {
   #print(kind: TerminalLine["kind"], text: string): void {
     this.lines = [...this.lines, { id: this.#nextId++, kind, text }].slice(-LINES_MAX);
   }
+}
+
+function whyLeftBehind(
+  { step, awaitsBranch }: Job,
+  { cluster }: Lane,
+  isSameCluster: boolean,
+): LeftBehind | null {
+  if (!isSameCluster) return "cluster";
+  if (step === "request" || step === "process" || step === "keepSnapshot") {
+    return awaitsBranch ? null : "request";
+  }
+  return cluster.hasFuture ? "recording" : null;
 }
 
 function nextWatchUpdate(job: Job): Promise<WatchUpdate> {
@@ -451,7 +551,13 @@ export function terminalOf(session: Session, greeting: string): Terminal {
   let terminal = terminals.get(session);
   if (terminal === undefined) {
     const { page, player, presses, clients, operator } = session;
-    terminal = new Terminal({ page, player, presses, clients, operator }, greeting);
+    const created = terminal = new Terminal({ page, player, presses, clients, operator }, greeting);
+    let root = rootOf(player.lane);
+    player.entered.on((lane) => {
+      created.follow(lane, rootOf(lane) === root);
+      root = rootOf(lane);
+    });
+    player.subscribe((frame) => created.keepEndpointIn(frame));
     terminals.set(session, terminal);
   }
   return terminal;
