@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { placementOf } from "#core/cluster/sites/placement.ts";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
 import { localClusterOf } from "#workers/tools/local_cluster/placed_cluster.ts";
 import { checkCommands, shellCommandOf } from "#workers/tools/local_cluster/procfile.ts";
 import { startTemporaryCluster } from "#workers/tools/local_cluster/temporary_cluster.ts";
@@ -125,8 +125,8 @@ Deno.test("a proxy, the tutorials' variables and a full database do not hold up 
     assert.doesNotMatch(first.output, /--pre-vote/);
     const large = { key: btoa("x"), value: btoa("x".repeat(100_000)) };
     await eventually("the alarm", async () => {
-      await askMember(terminal.url(1), "/v3/kv/put", large);
-      return (await askMember<{ alarms: [] }>(terminal.url(1), "/v3/maintenance/alarm", {})).alarms ?? null;
+      await callMember(terminal.url(1), "/v3/kv/put", large);
+      return (await callMember<{ alarms: [] }>(terminal.url(1), "/v3/maintenance/alarm", {})).alarms ?? null;
     });
     await first.kill("SIGINT");
 
@@ -172,7 +172,7 @@ releaseTests(
     ];
     for (const path of paths) {
       const sentAtMs = performance.now(), body = { ID: 7, ...(path.endsWith("grant") && { TTL: 600 }) };
-      assert.equal((await askMember(clientUrl, path, body, { timeoutMs: 30_000 })).error, undefined);
+      assert.equal((await callMember(clientUrl, path, body, { timeoutMs: 30_000 })).error, undefined);
       assert.ok(performance.now() - sentAtMs >= 195, `${path} takes at least one round trip`);
     }
   },

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
 import type { LocalStatus } from "#core/cluster/local_status.ts";
 import { askRunner } from "#workers/tools/local_cluster/cluster_control.ts";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
 import { eventually, type MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { withBench } from "../support/tools.ts";
 import { enableAuth, ROOT_LOGIN, Terminal } from "./terminal.ts";
@@ -118,12 +118,12 @@ class Session {
     if (before?.wiped.length === before?.members.length) this.#hasAuth = false;
     await eventually("a write, and the same members as in etcd's own list", async () => {
       const url = await this.#leaderUrl(), { members, unmanaged } = await this.status();
-      const { token } = await askMember<{ token: string }>(url, "/v3/auth/authenticate", ROOT_LOGIN, {
+      const { token } = await callMember<{ token: string }>(url, "/v3/auth/authenticate", ROOT_LOGIN, {
         timeoutMs: 8_000,
       });
       assert.equal(token !== undefined, this.#hasAuth);
-      assert.equal((await askMember(url, "/v3/kv/put", { key: btoa("x") }, { token })).error, undefined);
-      const list = await askMember<{ members: { name?: string }[] }>(url, "/v3/cluster/member/list", {}, {
+      assert.equal((await callMember(url, "/v3/kv/put", { key: btoa("x") }, { token })).error, undefined);
+      const list = await callMember<{ members: { name?: string }[] }>(url, "/v3/cluster/member/list", {}, {
         token,
       });
       assert.equal(list.members!.length, members.length + unmanaged.length);

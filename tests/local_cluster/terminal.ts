@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import type { LocalStatus } from "#core/cluster/local_status.ts";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
 import { eventually, MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { freePortRange, isFree } from "#workers/tools/local_members/ports.ts";
 import denoJson from "../../deno.json" with { type: "json" };
@@ -12,7 +12,7 @@ import type { Bench } from "../support/tools.ts";
 const PORT_COUNT = 28;
 export const ROOT_LOGIN = { name: "root", password: "p w:&" };
 
-export const put = (url: string) => askMember(url, "/v3/kv/put", { key: btoa("x"), value: btoa("1") });
+export const put = (url: string) => callMember(url, "/v3/kv/put", { key: btoa("x"), value: btoa("1") });
 export const writes = (url: string) =>
   eventually(`a write at ${url}`, async () => (await put(url)).error === undefined || null);
 
@@ -24,7 +24,7 @@ export function retryRequest(
   done = /already exist/,
 ): Promise<boolean> {
   return eventually(path, async () => {
-    const { error } = await askMember(url, path, body, { timeoutMs: 8_000 });
+    const { error } = await callMember(url, path, body, { timeoutMs: 8_000 });
     if (error === undefined || done.test(error)) return true;
     throw new Error(error);
   });

@@ -29,7 +29,7 @@ function claim(
     const log: string[] = [];
     await using cluster = await startTemporaryCluster(placementOf([3]), {
       etcd: program,
-      flags,
+      flags: ["--enable-grpc-gateway=true", ...flags],
       write: (line) => void log.push(line),
     });
     await using shell = new EtcdShell(program);

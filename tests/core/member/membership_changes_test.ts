@@ -165,8 +165,11 @@ Deno.test("a new leader that is asked at once applies its predecessor's change b
   for (const behaviour of [5, BEHAVIOUR]) {
     for (let seed = 0; seed < 4; seed++) {
       const cluster = new Cluster(5, undefined, { seed, behaviour });
-      const former = cluster.leader()!, [first] = cluster.followers;
-      cluster.change(former, { kind: "memberRemove", member: first });
+      const former = cluster.leader()!, [first, ...others] = cluster.followers;
+      const { lastIndex } = cluster.view(former)!;
+      cluster.request(former, { kind: "memberRemove", member: first });
+      cluster.act({ kind: "crash", member: first });
+      assert(cluster.runUntil(() => others.every((id) => cluster.view(id)!.lastIndex > lastIndex), 1_000));
       cluster.act({ kind: "crash", member: former });
       assert(cluster.runUntil(() => cluster.leader() !== null, 10_000));
 

@@ -26,7 +26,10 @@ export interface Testbed {
 export async function behindRelays(etcd: string): Promise<Testbed> {
   const parsed = parsePlacement("3");
   assert(parsed.ok);
-  const cluster = await startTemporaryCluster(parsed.placement, { etcd });
+  const cluster = await startTemporaryCluster(parsed.placement, {
+    etcd,
+    flags: ["--enable-grpc-gateway=true"],
+  });
   await cluster.reserve();
   const name = (member: number) => `infra${member}` as MemberId;
   return {
