@@ -179,6 +179,27 @@ releaseTests(
   ["3.5"],
 );
 
+toolTest(
+  ["etcd"],
+  "with --etcd, the command starts etcd without its JSON gateway, unless a flag asks for it",
+  async () => {
+    for (const [flags, status] of [[[], 404], [["--", "--enable-grpc-gateway=true"], 200]]) {
+      await withBench(async (bench) => {
+        const terminal = new Terminal(bench);
+        await terminal.ready("--members", "2", "--etcd", "etcd", ...flags);
+
+        await writes(terminal.url(1));
+        const response = await fetch(`${terminal.url(1)}/v3/maintenance/status`, {
+          method: "POST",
+          body: "{}",
+        });
+
+        assert.equal(response.status, status, await response.text());
+      });
+    }
+  },
+);
+
 Deno.test("a restart that comes after Ctrl-C starts no process", () =>
   withBench(async (bench) => {
     const cluster = localClusterOf(placementOf([1]), {

@@ -6,6 +6,7 @@ import type { ClusterAnswer } from "#core/etcd/start/first_start.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import { probe } from "../../deno/diagnosis/probe.ts";
 import { askPeer, fetchMembers, fetchPeerHash } from "../../deno/peer/ask_peer.ts";
+import { ANY_CERTIFICATE } from "../local_members/peer_relay.ts";
 import { askMember } from "./gateway.ts";
 import { callMember } from "./member_calls.ts";
 import { innerUrlOf, type LocalMember } from "./members.ts";
@@ -14,7 +15,7 @@ import { innerUrlOf, type LocalMember } from "./members.ts";
 const READ_TIMEOUT_MS = 5_000;
 const LIST_TIMEOUT_MS = 1_500;
 /** For the peer port of a real etcd. */
-const SELF_SIGNED = { client: { rejectUnauthorized: false } };
+const SELF_SIGNED = { client: ANY_CERTIFICATE };
 
 export interface RaftStatus {
   readonly id: string;

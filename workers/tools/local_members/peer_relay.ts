@@ -40,6 +40,9 @@ export interface RelayOptions {
   readonly hasCuts?: () => boolean;
 }
 
+/** For a guarded etcd. Without `ca`, Deno asks for the permission to read the system's authorities. */
+export const ANY_CERTIFICATE = { rejectUnauthorized: false, ca: [] };
+
 const HEAD_BYTES = 2_048;
 const FORWARDED_REQUEST = /^(GET|POST) \/(leases|members\/(promote|hashkv))/;
 /** What a member with an empty disk asks its peers. It waits only a second, so look-ups are kept rare. */
@@ -98,9 +101,7 @@ class Connection {
 
   constructor(outer: net.Socket, options: RelayOptions, onClosed: () => unknown) {
     const address = { host: options.host, port: options.innerPort };
-    const inner = options.guardsEtcd
-      ? tls.connect({ ...address, rejectUnauthorized: false })
-      : net.connect(address);
+    const inner = options.guardsEtcd ? tls.connect({ ...address, ...ANY_CERTIFICATE }) : net.connect(address);
     inner.setNoDelay(true);
     if (options.guardsEtcd) outer.once("data", (bytes: Uint8Array) => isFromProgram(bytes) || this.destroy());
     this.#options = options;
