@@ -48,8 +48,8 @@ export async function whyNotServing(member: LocalMember): Promise<string | null>
   if (typeof status === "string" && member.relay !== null) return status;
   if (typeof status !== "string" && status.lead === "0") return "no leader";
   const read = { key: btoa("health"), count_only: true };
-  // A Procfile may also start etcd's v2 proxy, which speaks only HTTP.
-  const ask = member.relay === null ? askMember : callMember;
+  // The runner's etcd has no gateway. A Procfile may start etcd's v2 proxy, which has nothing else.
+  const ask = member.relay?.guardsEtcd ? callMember : askMember;
   const { error } = await ask(member.clientUrl, "/v3/kv/range", read, { timeoutMs: READ_TIMEOUT_MS });
   if (error === undefined || /user name is empty|not supported for learner/.test(error)) return null;
   const hasGateway = !error.startsWith("HTTP 404");
