@@ -21,6 +21,17 @@ const KEYS = ["token", "/app/password", "/app/user", "名字"];
 /** For example: value-17. */
 const VALUE = /value-\d+\./g;
 
+const ALL_CHANGES = {
+  key: utf8("\0"),
+  rangeEnd: FROM_KEY_END,
+  startRevision: 1,
+  prevKv: false,
+  noPut: false,
+  noDelete: false,
+  progressNotify: false,
+  watchId: 0,
+};
+
 const put = (key: string, value: string) => putRequest({ key: utf8(key), value: utf8(value) });
 
 class Sender {
@@ -107,6 +118,8 @@ async function walk(seed: number): Promise<"asked" | "copied"> {
       await tab.loop.pass(1_000);
     },
     () => sender.load(),
+    // As the Keys tab does.
+    () => sender.player.watch(null, ALL_CHANGES, () => {}, () => {}),
   ];
   for (let count = 0; count < 9; count++) await prng.pick(moves)();
   const { player } = sender;

@@ -15,6 +15,8 @@ import { TabStorage } from "#tests/support/simulated_tab/storage.ts";
 import { PLAIN_STATE, stubGlobals } from "#tests/support/stub_globals.ts";
 import { Guesses } from "#web/pages/gallery/guesses.svelte.ts";
 import { CourseProgress } from "#web/pages/lessons/progress.svelte.ts";
+import { ownPlacement, saveAttempt } from "#web/pages/lessons/your_turn/attempts.ts";
+import { readCourse } from "../../../lessons/course.ts";
 import { CODE, PROGRESS, RecordStore } from "#workers/browser/record_store.ts";
 import { codeQuery } from "../web/code_link.ts";
 import { VERSION_COUNT_MAX } from "../web/code_record.ts";
@@ -248,4 +250,36 @@ Deno.test("a record that a newer page has written meanwhile is left as it is", a
   await browser.recover([tab]);
   assert.equal(tab.saved.error?.kind, "newerPage");
   assert.deepEqual((await browser.loop.settle(store.readAll())).get(SUBJECT.key), newer);
+});
+
+Deno.test("the records of release 0.11.0 open whole, and survive the next change", async () => {
+  using browser = new Browser(1);
+  const sampleOf = (url: string) => JSON.parse(Deno.readTextFileSync(new URL(url, import.meta.url)));
+  const code = sampleOf("code_0.11.0.json")["who-gets-my-vote"];
+  const progress = sampleOf("progress_0.11.0.json");
+  await browser.loop.settle(new RecordStore(CODE).update(SUBJECT.key, () => code));
+  for (const [key, record] of Object.entries(progress)) {
+    await browser.loop.settle(new RecordStore(PROGRESS).update(key, () => record));
+  }
+  const [lesson] = readCourse(["01-meet-the-crew"]).lessons;
+  const old = await browser.open();
+  assert.deepEqual([old.draft.code, old.draft.own?.code], [code.code, code.before]);
+
+  old.draft.restore(old.draft.own!);
+  old.progress.resetStep(lesson!, "problem");
+  old.guesses.commit(BROKEN_RULES[1]!.key, 1);
+  saveAttempt(old.progress, { id: ["seed", 10002], attempt: [2, 1, 0, 0], isSolved: false });
+
+  await browser.recover([old]);
+  const { draft, saved, progress: read, guesses } = await browser.open();
+  assert.deepEqual([draft.code, draft.earlier[0]!.code, saved.stateOf(SUBJECT.key)], [
+    code.before,
+    code.code,
+    "done",
+  ]);
+  assert.deepEqual(read.records.get(lesson!.slug)!.played, ["problem", "crash", "back"]);
+  assert.deepEqual(read.leftStep(lesson!, "back")!.said, { role: ["A"] });
+  assert.deepEqual(read.records.get("exam"), progress.exam);
+  assert.deepEqual(ownPlacement(read)!.sites.map(({ voters }) => voters), [1, 1, 1]);
+  assert.deepEqual(guesses.of("oneVotePerTerm"), { said: 0, seen: true });
 });

@@ -90,7 +90,11 @@ export class Draft {
   /** What "Back to my code" brings: the latest typed code, while the editor shows any other. */
   get own(): CodeVersion | null {
     const record = this.#savedCode.records.get(this.subject.key);
-    const typed = [...record ? [record] : [], ...this.earlier].find(({ kind }) => kind === "typed");
+    // Format 1 does not say whether its code was typed, but its spare copy was.
+    const isUnsure = record?.atMs === null && this.origin.kind === "own" && this.earlier.length > 0;
+    const typed = [...record && !isUnsure ? [record] : [], ...this.earlier].find(({ kind }) =>
+      kind === "typed"
+    );
     const starter = { code: this.subject.start, kind: "starter", atMs: null } as const;
     const isReceived = this.origin.kind !== "own" || record?.kind === "received";
     const own = typed ?? (isReceived ? starter : null);

@@ -3,6 +3,8 @@
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import { closingExam } from "#core/teaching/lessons/exam/closing_exam.ts";
+import { rightAnswer } from "#web/pages/lessons/exam/exam.svelte.ts";
 import { yourTurnEn } from "#web/pages/lessons/your_turn/en.ts";
 import { PROGRESS } from "#workers/browser/record_store.ts";
 import { pageTest } from "../../support/in_process.ts";
@@ -164,3 +166,28 @@ pageTest("progress of format 1 keeps its place, and grows from there", STILL, as
 
   await expect(page.locator("[data-takeaways] li").filter({ hasText: "✓" })).toHaveCount(4);
 });
+
+pageTest(
+  "the exam takes over a tab's older answers, resumes, and keeps the best result",
+  STILL,
+  async ({ page, url }) => {
+    const rights = closingExam(1).map(rightAnswer);
+    await page.goto(`${url}#/learn`);
+    await page.evaluate(
+      (answers) => sessionStorage.setItem("flotilla.exam.1", answers),
+      JSON.stringify(rights.slice(0, -1)),
+    );
+    await page.goto(`${url}#/learn/exam?seed=1`);
+    await page.getByText("Question 19 of 19").waitFor();
+    await page.goto(`${url}#/learn`);
+    await reloadWhenStored(page, PROGRESS);
+    await page.locator("[data-exam-row] a").click();
+    await page.locator(`[data-answer="${rights.at(-1)}"]`).click();
+
+    await page.getByRole("button", { name: "Take this exam again" }).click();
+    for (const _ of rights) await page.locator("[data-answer]").first().click();
+    await page.goto(`${url}#/learn`);
+
+    await page.locator("[data-exam-row]").getByText("19 of 19").waitFor();
+  },
+);

@@ -7,6 +7,7 @@ import { showAllControls } from "../../lessons/page_steps.ts";
 import { pageTest } from "../../support/in_process.ts";
 import { accountOf } from "../../support/page_parts.ts";
 import { assertShown, expect } from "../../support/shown.ts";
+import { openPlayground } from "../../support/watch_steps.ts";
 import { openWatch, press, says, valuesOn } from "../default_screen.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -110,3 +111,18 @@ pageTest(
     assert.equal(await page.evaluate(() => flotilla.get("old")), null);
   },
 );
+
+pageTest("an open Why? stays while later requests fold its series", "site", async ({ page }) => {
+  await openPlayground(page);
+  const put = (count: number) =>
+    page.evaluate(async (count) => {
+      for (let at = 0; at < count; at++) await flotilla.put("x", `${at}`);
+    }, count);
+  await put(3);
+  await accountOf(page).getByRole("button", { name: "Why?" }).last().click();
+
+  await put(12);
+
+  await accountOf(page).getByRole("button", { name: /more requests/ }).waitFor();
+  await page.locator("[data-why]").waitFor();
+});

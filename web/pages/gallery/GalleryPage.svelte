@@ -40,6 +40,7 @@ const keys = BROKEN_RULES.map(({ key }) => key);
         {#if PAGE_NAMES.includes("write")}<a href={hashOf("write")}>{text.write}</a>{/if}
       </p>
       {#if asked !== null && rule === null}<p class="warn" role="alert">{text.unknown(asked)}</p>{/if}
+      {#if guesses.error}<p class="warn">{text.notKept(page.text.reason(guesses.error))}</p>{/if}
     </header>
     <div class="columns mt-20">
       <div class="list">

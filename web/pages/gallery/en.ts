@@ -23,6 +23,7 @@ export const galleryEn = {
     "We removed sixteen safety rules and three liveness rules from Raft, one at a time. A fuzzer injected faults until an invariant was violated, then minimised the failing run.",
   write: "Write a rule yourself",
   seen: "seen",
+  notKept: (why: string) => `Your guesses cannot be saved: ${why}. Everything else works.`,
   seenOf: (seen: number, all: number) => `${seen} of ${all} seen`,
   seed: (seed: string, events: number) => `seed ${seed}, ${events} events`,
   rule: (number: number, all: number) => `Rule ${number} of ${all}`,

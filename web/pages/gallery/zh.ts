@@ -8,6 +8,7 @@ export const galleryZh: GalleryStrings = {
     "十六条安全规则、三条活性规则，每次拿掉一条。测试程序不断注入故障，直到某项保证被违反，再把这次运行缩减到必需的事件。",
   write: "自己写一条规则",
   seen: "看过",
+  notKept: (why) => `无法保存你的猜测：${why}。其余功能照常。`,
   seenOf: (seen, all) => `看过 ${seen} / ${all}`,
   seed: (seed, events) => `种子 ${seed}，${events} 个事件`,
   rule: (number, all) => `第 ${number} 条，共 ${all} 条`,

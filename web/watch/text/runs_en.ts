@@ -107,7 +107,7 @@ export const runsEn = {
   unseen: {
     found:
       "The cluster’s log still holds deleted or overwritten values that “What happened” does not mention. Their keys:",
-    nothingYet: { link: "Nothing is copied yet.", file: "Nothing is saved yet.", embed: "" },
+    nothingYet: { link: "Nothing is copied yet. ", file: "Nothing is saved yet. ", embed: "" },
     without: {
       link: "Copy a link without these keys",
       file: "Save a file without these keys",

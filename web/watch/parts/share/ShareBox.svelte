@@ -140,6 +140,8 @@ async function openChosen(file: File): Promise<void> {
 .run > :global(.box) {
   grid-template-columns: minmax(0, 1fr);
   width: 440px;
+  max-height: calc(100dvh - 72px);
+  overflow-y: auto;
 }
 /* On a phone there is no room above the row, and enough below it. */
 @media (max-width: 799.9px) {

@@ -30,7 +30,7 @@ const { endsAtPlayhead, choice } = $derived(choices);
   {@const keys = offer.unseen}
   <div class="vstack gap-8" data-unseen>
     <div class="warn" {@attach announced}>
-      <p>{text.unseen.nothingYet[way]} {text.unseen.found}</p>
+      <p>{text.unseen.nothingYet[way]}{text.unseen.found}</p>
       {@render names(keys)}
     </div>
     <p class="hstack wrap gap-8">
