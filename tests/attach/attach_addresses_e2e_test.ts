@@ -141,9 +141,9 @@ browserTest(
         ]);
         const { origin } = new URL(url);
         await page.getByText(`No response from 127.0.0.1:${shut![0]}.`).waitFor();
-        await page.getByText(`Start that member with --cors='${origin}', or with --cors='*'.`).waitFor();
+        await page.getByText(`Start that member with --cors 'local,${origin}'.`).waitFor();
+        await page.getByText("This page is refused.").first().waitFor();
         await page.getByText(`The server at 127.0.0.1:${nothing.addr.port} is not etcd`).waitFor();
-        await page.getByText("No response.").waitFor();
 
         // With the flag that the message names, the member answers.
         await strict.kill();

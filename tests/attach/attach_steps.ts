@@ -68,7 +68,9 @@ export async function etcdFleet(): Promise<Fleet> {
  * prevent them.
  */
 export function ignoreNetworkErrors(complaints: string[]): void {
-  const left = complaints.filter((line) => !/net::ERR_|blocked by CORS policy|status of 503/.test(line));
+  const left = complaints.filter((line) =>
+    !/net::ERR_|blocked by CORS policy|status of (403|503)/.test(line)
+  );
   complaints.splice(0, complaints.length, ...left);
 }
 

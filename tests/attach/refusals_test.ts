@@ -31,10 +31,10 @@ const member = (flags = {}) => async (url: string, { method }: RequestInit) => {
 
 Deno.test("a hosted live view names the flag that a member's refusal calls for", async () => {
   for (const advice of await adviceFor("192.168.1.5:2379", member())) {
-    assert(advice.includes(`--cors='local,${HOSTED}'`), advice);
+    assert(advice.includes(`--cors 'local,${HOSTED}'`), advice);
   }
   for (const advice of await adviceFor("etcd.example.org:2379", member({ corsOrigins: [HOSTED] }))) {
-    assert(advice.includes("--host-whitelist='local,etcd.example.org'"), advice);
+    assert(advice.includes("--host-whitelist 'local,etcd.example.org'"), advice);
   }
 });
 
@@ -44,7 +44,7 @@ Deno.test("it blames HTTPS only if nothing answers, and then as one possible cau
     mode === "no-cors" ? { type: "opaque" } : await blocked();
 
   for (const advice of await adviceFor("192.168.1.5:2379", etcd)) {
-    assert(advice.includes(`--cors='${HOSTED}'`) && !/HTTPS|\*/.test(advice), advice);
+    assert(advice.includes(`--cors '${HOSTED}'`) && !/HTTPS|\*/.test(advice), advice);
   }
   assert.match((await adviceFor("192.168.1.5:2379", blocked))[0], /may be down.*HTTPS/);
 });

@@ -77,11 +77,11 @@ export const attachEn = {
       unreachable: `No response from ${host}. It is down, or your browser cannot reach it from here.`,
       timeout: `${host} accepts the connection but does not respond.`,
       cors:
-        `${host} responds, but its CORS settings block this page. Start that member with --cors='${origin}'.`,
+        `${host} responds, but its CORS settings block this page. Start that member with --cors '${origin}'.`,
       origin:
-        `${host} responds, but does not admit this page. Start that member with --cors='local,${origin}'.`,
+        `${host} responds, but does not admit this page. Start that member with --cors 'local,${origin}'.`,
       host:
-        `${host} does not know that name. Use its IP address, or start that member with --host-whitelist='local,${
+        `${host} does not know that name. Use its IP address, or start that member with --host-whitelist 'local,${
           host.replace(/:\d+$/, "")
         }'.`,
       mixed:
@@ -171,6 +171,7 @@ export const attachEn = {
   words: {
     asking: ["Connecting.", "The cluster appears with the first response."],
     nobody: ["No response.", "The page keeps retrying, and shows the cluster as soon as a member responds."],
+    refused: ["This page is refused.", "A member responds, but needs a flag to admit this page."],
     login: ["Login required.", "The members respond, but show nothing without a login."],
     noMajority: "No quorum.",
     noQuorum: (absent: readonly string[], { needed, voters }: { needed: number; voters: number }) => [

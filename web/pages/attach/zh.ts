@@ -57,9 +57,9 @@ export const attachZh: AttachStrings = {
     return {
       unreachable: `${host} 没有响应。它可能停了，也可能是浏览器从这里连不上。`,
       timeout: `${host} 接受了连接，但没有响应。`,
-      cors: `${host} 有响应，但不允许这个页面读取。请用 --cors='${origin}' 启动该成员。`,
-      origin: `${host} 有响应，但不接受这个页面。请用 --cors='local,${origin}' 启动该成员。`,
-      host: `${host} 不认识这个主机名。请改用它的 IP 地址，或用 --host-whitelist='local,${
+      cors: `${host} 有响应，但不允许这个页面读取。请用 --cors '${origin}' 启动该成员。`,
+      origin: `${host} 有响应，但不接受这个页面。请用 --cors 'local,${origin}' 启动该成员。`,
+      host: `${host} 不认识这个主机名。请改用它的 IP 地址，或用 --host-whitelist 'local,${
         host.replace(/:\d+$/, "")
       }' 启动该成员。`,
       mixed:
@@ -141,6 +141,7 @@ export const attachZh: AttachStrings = {
   words: {
     asking: ["正在查询。", "收到第一个响应后，就能画出集群。"],
     nobody: ["没有成员响应。", "页面会继续查询。只要有一个成员响应，就显示集群。"],
+    refused: ["这个页面被拒绝了。", "成员有响应，但需要加一个参数才会接受这个页面。"],
     login: ["需要登录。", "成员有响应，但登录之后才能查看。"],
     noMajority: "达不到法定人数。",
     noQuorum: (absent, { needed, voters }) => [

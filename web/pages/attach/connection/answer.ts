@@ -29,6 +29,11 @@ export type NoResponse = {
 /** A refusal by etcd, in etcd's own words. */
 export type Refused = { readonly kind: "refused"; readonly message: string; readonly status: number };
 
+/** Whether the member runs, and only its flags keep this page out. */
+export function refusesPage(error: NoResponse | Refused | null): boolean {
+  return error?.kind === "silent" && ["cors", "origin", "host"].includes(error.why);
+}
+
 export type RequestResult<T> = { readonly kind: "ok"; readonly value: T } | Refused | NoResponse;
 
 export type { Json } from "./json_lines.ts";

@@ -117,7 +117,7 @@ function submit(event: SubmitEvent): void {
   <ul class="vstack gap-8 sub">
     <li>{text.needItems[0]}<code class="text-code">{FLOTILLA} cluster start</code></li>
     <li>
-      <CodeText text={text.needItems[1]!} /><code class="text-code">--cors='local,{location.origin}'</code>
+      <CodeText text={text.needItems[1]!} /><code class="text-code">--cors 'local,{location.origin}'</code>
     </li>
     <li>{text.needItems[2]}</li>
     <li>{text.traceNeed}<code class="text-code">--experimental-flotilla-trace</code></li>

@@ -7,6 +7,7 @@ import { diagnoseMajority } from "#core/teaching/local_cluster/mod.ts";
 import { stalledMembers } from "../advice/availability.ts";
 import { laggingVoters } from "../advice/catching_up.ts";
 import { labelsOf } from "../advice/situation.ts";
+import { refusesPage } from "../connection/answer.ts";
 import type { AttachedNode } from "../connection/attached_nodes.ts";
 import type { Attachment } from "../attachment.svelte.ts";
 import type { AttachStrings } from "../en.ts";
@@ -25,6 +26,7 @@ export function observedHeadline(
   const answering = members.filter(({ state }) => state === "answers").length;
   if (!nodes.some(({ state }) => state === "answers")) {
     if (attachment.loginProblem) return words.login;
+    if (attachment.own.some(({ error }) => refusesPage(error))) return words.refused;
     return nodes.some(({ state }) => state === "asking") ? words.asking : words.nobody;
   }
   const lack = control?.runner ? diagnoseMajority(control.runner) : [];
