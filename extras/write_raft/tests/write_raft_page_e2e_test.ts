@@ -215,7 +215,7 @@ browserTest("a failed save shows at the editor, until it has worked", "blank", a
     return put;
   });
 
-  await page.keyboard.insertText("/* mine */");
+  await page.keyboard.type("/* mine */");
 
   await page.locator("[data-not-kept]").waitFor();
   await working.evaluate((put) => void (IDBObjectStore.prototype.put = put));

@@ -1,6 +1,7 @@
 <script lang="ts">
 // The editor on the page. Its text and history belong to the draft.
 import { EditorView } from "@codemirror/view";
+import { untrack } from "svelte";
 import type { Draft } from "./draft.svelte.ts";
 
 interface Props {
@@ -10,7 +11,8 @@ interface Props {
 let { draft, note }: Props = $props();
 
 function editor(element: HTMLElement): () => void {
-  return draft.attach((state) => new EditorView({ state, parent: element }));
+  // Attaching reads the code. A change of it must not build a new editor, which would lose the focus.
+  return untrack(() => draft.attach((state) => new EditorView({ state, parent: element })));
 }
 </script>
 
