@@ -3,6 +3,7 @@
 // no events. Like facts, they are neither hashed nor stored: a replay makes them again.
 
 import type { MemberId, Term } from "../../base/ids.ts";
+import { isProbe } from "../../member/membership/peer_probe.ts";
 import type { Message, MessageKind } from "../../member/raft/message.ts";
 import type { TraceEvent } from "../../member/trace.ts";
 
@@ -23,7 +24,7 @@ export interface Delivery {
 /** "gap": the host has taken over from another at this time, whose last notes are missing. */
 export type DeliveryNote = Delivery | { readonly kind: "gap"; readonly atMs: number };
 
-type Header = Pick<Message, "kind" | "from" | "to" | "term" | "reject">;
+type Header = Pick<Message, "kind" | "from" | "to" | "term" | "reject"> & Partial<Pick<Message, "context">>;
 
 const NOTED: Partial<Readonly<Record<MessageKind, Delivery["what"]>>> = {
   vote: "vote",
@@ -78,7 +79,7 @@ export class DeliveryLog {
 
   #note(message: Header, { kind, atMs, sentAtMs }: Pick<Delivery, "kind" | "atMs" | "sentAtMs">): void {
     const what = NOTED[message.kind];
-    if (what === undefined) return;
+    if (what === undefined || isProbe(message)) return;
     const { from, to, term, reject } = message;
     this.#add({ kind, what, from, to, term, reject, atMs, sentAtMs: isVote(message) ? sentAtMs : null });
   }

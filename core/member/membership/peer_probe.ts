@@ -2,7 +2,7 @@
 // send each other nothing. So the probe is a pre-vote for a term that is long over: it changes nothing at its
 // receiver, and etcd answers it with its own term in every role.
 
-import { equalBytes, utf8 } from "../../base/bytes.ts";
+import { EMPTY_BYTES, equalBytes, utf8 } from "../../base/bytes.ts";
 import type { MemberId, Term } from "../../base/ids.ts";
 import { isReply, type Message, message, type MessageKind } from "../raft/message.ts";
 
@@ -18,7 +18,7 @@ export function probeReply({ from, to }: Message, term: Term): Message {
 }
 
 /** True for a probe, and for Flotilla's reply to one. */
-export function isProbe({ kind, context }: Message): boolean {
+export function isProbe({ kind, context = EMPTY_BYTES }: Pick<Message, "kind"> & Partial<Message>): boolean {
   return (kind === "preVote" || kind === "preVoteReply") && equalBytes(context, PROBE);
 }
 

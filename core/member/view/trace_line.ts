@@ -3,7 +3,8 @@
 // newest entries only, and frequent events appear only in the summary.
 
 import { type LogIndex, type MemberId, shortId, type Term } from "../../base/ids.ts";
-import type { MessageKind } from "../raft/message.ts";
+import { shownAs } from "../membership/peer_probe.ts";
+import type { Message, MessageKind } from "../raft/message.ts";
 import type { Input, Output } from "../io.ts";
 import type { TraceEvent } from "../trace.ts";
 import type { LogCell, MemberView, PeerProgress } from "./view.ts";
@@ -95,8 +96,8 @@ export class TraceCollector {
     this.#omittedEventCount = 0;
   }
 
-  #count(message: { from: MemberId; to: MemberId; kind: MessageKind; reject: boolean }): void {
-    const { from, to, kind, reject } = message;
+  #count(message: Message): void {
+    const { from, to } = message, { kind, reject } = shownAs(message);
     // A proposal or read that stays in this member is not a message.
     if (from === to || (from !== this.#self && to !== this.#self)) return;
     const key = `${from}/${to}/${kind}/${reject}`;

@@ -1,11 +1,14 @@
 // A change of members is never judged by facts from before an election.
 
 import assert from "node:assert/strict";
-import type { MemberId } from "#core/base/ids.ts";
+import { type MemberId, memberIdOf } from "#core/base/ids.ts";
 import { Prng } from "#core/base/prng.ts";
+import { DeliveryLog } from "#core/cluster/network/deliveries.ts";
 import { drawHuntPlan } from "#core/cluster/verification/hunt_plan.ts";
 import { BEHAVIOUR } from "#core/member/behaviour.ts";
 import type { ClientRequest } from "#core/member/io.ts";
+import { probe, probeReply } from "#core/member/membership/peer_probe.ts";
+import { TraceCollector } from "#core/member/view/trace_line.ts";
 import { Cluster, RELEASE_MINORS, UNHEALTHY } from "./changing_cluster.ts";
 
 /** Each takes members out of the cluster, and returns how to bring them back. */
@@ -125,4 +128,20 @@ Deno.test("the fuzzer draws the membership rule and the timing faults independen
   });
 
   assert.equal(new Set(pairs).size, 4);
+});
+
+Deno.test("a probe and its reply are no part of an election, for the account or the live view", () => {
+  const request = probe({ from: memberIdOf(1), to: memberIdOf(2) });
+  const messages = [request, probeReply(request, 5)];
+  const deliveries = new DeliveryLog(), trace = new TraceCollector(memberIdOf(2));
+
+  for (const message of messages) deliveries.arrived(message, { atMs: 2, sentAtMs: 1 });
+  trace.addStep([{ kind: "receive", message: request }], [{ kind: "send", message: messages[1] }]);
+
+  assert.deepEqual(deliveries.notes, []);
+  const counted = trace.takeLine(new Cluster(1).views()[0]).messages;
+  assert.deepEqual(counted.map(({ kind, reject }) => [kind, reject]), [["heartbeat", false], [
+    "heartbeatReply",
+    false,
+  ]]);
 });
