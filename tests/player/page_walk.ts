@@ -140,6 +140,11 @@ const MOVES: Record<string, (page: Page, prng: Prng, walker: Walker) => Promise<
   },
   async share(page, _prng, { withReader }) {
     await page.getByRole("button", { name: "Share", exact: true }).click();
+    await page.locator("[data-run-link]").waitFor();
+    if (await page.locator("[data-later=leftOut]").count() > 0) {
+      await page.getByRole("checkbox", { name: "Share the whole run" }).check();
+      await page.locator("[data-later=included]").waitFor();
+    }
     const link = await page.locator("[data-run-link]").inputValue();
     await page.keyboard.press("Escape");
     await withReader(async (reader) => {

@@ -218,8 +218,11 @@ browserTest("a failed save shows at the editor, until it has worked", "blank", a
   await page.keyboard.type("/* mine */");
 
   await page.locator("[data-not-kept]").waitFor();
-  await working.evaluate((put) => void (IDBObjectStore.prototype.put = put));
-  await page.locator("[data-not-kept]").getByRole("button").click();
+  // In one step, because a write that is still under way would take the button away.
+  await working.evaluate((put) => {
+    IDBObjectStore.prototype.put = put;
+    document.querySelector<HTMLElement>("[data-not-kept] button")!.click();
+  });
   await page.locator("[data-not-kept]").waitFor({ state: "detached" });
   await page.reload();
   await page.locator(".cm-content").getByText("/* mine */").waitFor();
