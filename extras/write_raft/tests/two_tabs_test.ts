@@ -16,7 +16,7 @@ import { PLAIN_STATE, stubGlobals } from "#tests/support/stub_globals.ts";
 import { Guesses } from "#web/pages/gallery/guesses.svelte.ts";
 import { CourseProgress } from "#web/pages/lessons/progress.svelte.ts";
 import { ownPlacement, saveAttempt } from "#web/pages/lessons/your_turn/attempts.ts";
-import { readCourse } from "../../../lessons/course.ts";
+import { readCourse } from "#lessons/course.ts";
 import { CODE, PROGRESS, RecordStore } from "#workers/browser/record_store.ts";
 import { codeQuery } from "../web/code_link.ts";
 import { VERSION_COUNT_MAX } from "../web/code_record.ts";

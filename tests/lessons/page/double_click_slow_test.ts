@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import { lessonHash } from "#web/addresses/lessons.ts";
-import { readCourse } from "../../../lessons/course.ts";
+import { readCourse } from "#lessons/course.ts";
 import { pageWalk } from "../../support/in_process.ts";
 
 /** The buttons that are made for repeated presses, such as one more member, or one move back. */
