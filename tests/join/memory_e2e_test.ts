@@ -18,7 +18,7 @@ function service(bench: Bench, flags = "", env: Record<string, string> = {}): Pr
 }
 
 async function isOpenToPages(port = 2379): Promise<boolean> {
-  const request = { method: "POST", body: "{}", headers: { origin: "http://example.com" } };
+  const request = { method: "POST", body: "{}", headers: { origin: "http://localhost:3000" } };
   return (await fetch(`http://127.0.0.1:${port}/v3/kv/range`, request)).status !== 403;
 }
 

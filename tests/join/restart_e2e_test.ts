@@ -22,7 +22,7 @@ await privateCases(import.meta, {
       /Resuming infra3 from infra3.joined.etcd, with --cors=http:..localhost:8080 as before/,
     );
     assert.deepEqual(await keysAt(2389), ["hello"]);
-    const fromPage = { method: "POST", body: "{}", headers: { origin: "http://example.com" } };
+    const fromPage = { method: "POST", body: "{}", headers: { origin: "http://localhost:3000" } };
     for (const port of [2389, 2399]) {
       assert.equal((await fetch(`http://127.0.0.1:${port}/v3/kv/range`, fromPage)).status, 403);
     }

@@ -1,4 +1,4 @@
-// The simulator is no safer than etcd, and runs that were saved before it became so replay as they did.
+// Between elections, the simulator is no safer than etcd, and runs that were saved before it became so replay as they did.
 // replay_soak_test.ts and packets_soak_test.ts show the same cases on etcd.
 
 import assert from "node:assert/strict";
@@ -36,7 +36,7 @@ const CASES: Readonly<Record<string, readonly [string, RegExp]>> = {
     /cannot fetch cluster info/,
   ],
   "a new member exits if the first peer has an old list": [
-    "partition n1 | n2,n3; run for=2s; member add n4 learner; start n4",
+    "transfer n2; run for=1s; partition n1 | n2,n3; run for=2s; member add n4 learner; start n4",
     /it asked n1/,
   ],
   "a silent member counts as connected": [`${ISOLATE}; run for=60s; member add n4`, ADDED],

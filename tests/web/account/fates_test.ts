@@ -235,7 +235,7 @@ Deno.test("a change of the members is called committed exactly if a member's log
     const request = seed % 3 === 0 ? addition : { kind: "memberRemove", member: followers[3] };
 
     run.act({ kind: "request", member, request });
-    pass(prng.below(member === leader ? 25 : 70));
+    pass(prng.below(member === leader ? 50 : 130));
     const victim = prng.pick([leader, member]);
     if (prng.chance(500)) act(victim, "crash");
     else isolate(victim);

@@ -102,11 +102,12 @@ pageTest(
       flotilla.members().map(({ name }) => name).filter((name) => name !== flotilla.leader())
     );
     const answer = await page.evaluate(async (names) => {
-      await Promise.all(names.map((name) => flotilla.pause(name)));
+      // They still confirm the leader, so it appends the change.
+      await Promise.all(names.map((name) => flotilla.slowDisk(name, 10_000)));
       return await flotilla.addMember().then(() => "added", (error: Error) => error.message);
     }, followers);
     assert.match(answer, /timed out|leader changed/);
-    await page.evaluate((names) => Promise.all(names.map((name) => flotilla.resume(name))), followers);
+    await page.evaluate((names) => Promise.all(names.map((name) => flotilla.slowDisk(name, 0))), followers);
 
     await page.waitForSelector("[data-member=infra4][data-state=stopped]");
     await page.waitForFunction(() => flotilla.leader() !== null);
@@ -128,12 +129,12 @@ pageTest(
     );
     const answer = await page.evaluate(async ([leaver, other]) => {
       await flotilla.crash(leaver!);
-      await flotilla.pause(other!);
+      await flotilla.slowDisk(other!, 10_000);
       return await flotilla.remove(leaver!).then(() => "removed", (error: Error) => error.message);
     }, [leaver, other]);
     assert.match(answer, /timed out|leader changed/);
     await expect(page.locator(`[data-member=${leaver}]`)).not.toHaveCount(0);
-    await page.evaluate((name) => flotilla.resume(name!), other);
+    await page.evaluate((name) => flotilla.slowDisk(name!, 0), other);
     await page.waitForSelector(`[data-member=${leaver}]`, { state: "detached" });
   },
 );
