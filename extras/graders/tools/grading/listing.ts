@@ -29,16 +29,17 @@ export function listFolder(folder: string): readonly Entry[] {
     for (const entry of Deno.readDirSync(`${folder}/${inner}`)) {
       const name = inner + entry.name;
       if (CLUTTER.test(name)) entries.push(unreadEntry(name, "clutter"));
-      else if (entry.isFile) {
-        entries.push({
-          name,
-          kind: "file",
-          read: () => readSubmitted(`${folder}/${name}`),
-        });
-      } else if (!entry.isDirectory) entries.push(unreadEntry(name, "link"));
       else if (entry.name.includes("\ufffd") && !existsSync(`${folder}/${name}`)) {
-        // Deno cannot open such a folder.
-        throw new Error(`the name of ${folder}/${name} is not UTF-8; rename it, or give the archive itself`);
+        // Deno cannot open it, and reports the names of two such students as the same.
+        const error = new Error(
+          `the name of ${folder}/${name} is not UTF-8; rename it, or give the archive itself`,
+        );
+        if (!entry.isFile || inner === "") throw error;
+        entries.push({ name, kind: "file", read: () => Promise.reject(error) });
+      } else if (entry.isFile) {
+        entries.push({ name, kind: "file", read: () => readSubmitted(`${folder}/${name}`) });
+      } else if (!entry.isDirectory) {
+        entries.push(unreadEntry(name, "link"));
       } else {
         entries.push(unreadEntry(name, "folder"));
         walk(`${name}/`);
