@@ -1,7 +1,7 @@
 // Takes keys out of a member's disk. It goes through the records, and not through the log that they give, because
 // a WAL also holds the entries that a later leader has replaced.
 
-import { concatBytes, toHex } from "#core/base/bytes.ts";
+import { concatBytes, EMPTY_BYTES, toHex } from "#core/base/bytes.ts";
 import type { DiskImage } from "#core/base/disk.ts";
 import { readUint32 } from "#core/base/little_endian.ts";
 import {
@@ -19,7 +19,8 @@ import {
   parseSnapshotFile,
   SNAPSHOT_HEADER_BYTES,
 } from "#core/member/wal/snapshot_file.ts";
-import { filterEntry, filterSnapshot, type Keeps } from "./filter_writes.ts";
+import { decodeLogCommand } from "#core/member/wire/request_codec.ts";
+import { filterEntry, filterSnapshot, type Keeps, UNREADABLE_KEY } from "./filter_writes.ts";
 
 /** What cannot be read is not kept: a file is left out, and a segment's torn or damaged end becomes zeros. */
 export function filterDisk(image: DiskImage, keeps: Keeps): DiskImage {
@@ -35,7 +36,10 @@ export function filterDisk(image: DiskImage, keeps: Keeps): DiskImage {
     } as WalIdentity;
     const fileCheck = readUint32(bytes, SNAPSHOT_HEADER_BYTES - 4);
     const snapshot = decodeSnapshot(bytes, { ...position, identity, fileCheck });
-    if (snapshot === null) continue;
+    if (snapshot === null) {
+      keeps(UNREADABLE_KEY, bytes);
+      continue;
+    }
     const file = encodeSnapshot(identity, {
       meta: snapshot.meta,
       data: filterSnapshot(snapshot.data, keeps),
@@ -45,7 +49,11 @@ export function filterDisk(image: DiskImage, keeps: Keeps): DiskImage {
   }
 
   function filterRecord(header: RecordHeader, body: Uint8Array): RecordContent {
-    if (header.kind === "entryNormal") return { ...header, body: filterEntry(body, keeps) };
+    if (header.kind === "entryNormal") {
+      const isUnreadable = body.length > 0 && decodeLogCommand(body).kind === "malformed";
+      const isDropped = isUnreadable && !keeps(UNREADABLE_KEY, body);
+      return { ...header, body: isDropped ? EMPTY_BYTES : filterEntry(body, keeps) };
+    }
     const marked = header.kind === "snapshotMark" ? decodeMark(header, body) : null;
     if (marked === null) return { ...header, body };
     const fileCheck = fileChecks.get(marked.mark.fileCheck) ?? 0;

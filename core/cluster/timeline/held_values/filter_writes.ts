@@ -12,6 +12,8 @@ export type Keeps = (key: Uint8Array, value: Uint8Array | null) => boolean;
 
 /** Stands in for the keys that are taken out. */
 export const REMOVED_KEY: Uint8Array = utf8("(removed)");
+/** Stands for the keys of a torn or damaged record or file, which may still hold parts of their values. */
+export const UNREADABLE_KEY: Uint8Array = utf8("(unreadable)");
 
 /** @returns the same object if nothing is taken out. */
 export function filterRequest(request: RequestOp, keeps: Keeps): RequestOp {

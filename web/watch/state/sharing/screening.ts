@@ -1,5 +1,7 @@
 // Every link, file and embed passes here, so that it holds no value that its sender has not seen or allowed.
 
+import { keyText } from "#core/base/printed_key.ts";
+import { UNREADABLE_KEY } from "#core/cluster/timeline/held_values/filter_writes.ts";
 import { unseenKeys } from "#core/cluster/timeline/held_values/unseen_keys.ts";
 import { momentWithout, runWithout } from "#core/cluster/timeline/held_values/without_keys.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
@@ -8,6 +10,8 @@ import { accountOf, sectionsAhead } from "#web/watch/model/account_feed.ts";
 import type { Lane } from "#web/watch/model/lane.ts";
 import type { SharedRun } from "./shared_run.ts";
 import type { UnseenChoice } from "./unseen_choice.ts";
+
+const UNREADABLE = keyText(UNREADABLE_KEY);
 
 export interface Cleared {
   readonly kind: "cleared";
@@ -37,7 +41,10 @@ export function screenRun(shared: SharedRun, sender: Sender): Screened {
 /** A moment is encoded as the members' state, or else as the run that leads to it. */
 export function screenMoment(run: SimRun, sender: Sender): Screened {
   const file = fileOf(run);
-  const keys = unseenIn([file.actions, file.from, run.sim.capture()], run, sender);
+  // A write that was torn during this run is among its actions, and is judged there.
+  const inheritsUnreadable = unseenIn(file.from, run, sender).includes(UNREADABLE);
+  const keys = unseenIn([file.actions, file.from, run.sim.capture()], run, sender)
+    .filter((key) => key !== UNREADABLE || inheritsUnreadable);
   return keys.length === 0 || sender.choice.kind === "include"
     ? unchanged({ run, file, isWhole: false }, keys, sender.choice)
     : filteredMoment(run, keys);
