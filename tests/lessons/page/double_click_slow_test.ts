@@ -4,7 +4,7 @@
 
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
-import { lessonHash } from "#web/addresses/lessons.ts";
+import { LESSON_END, lessonHash } from "#web/addresses/lessons.ts";
 import { readCourse } from "#lessons/course.ts";
 import { pageWalk } from "../../support/in_process.ts";
 
@@ -70,7 +70,7 @@ async function pressEach(page: Page, isHere: () => boolean): Promise<number> {
 }
 
 pageWalk("a double click on a button of a lesson does one thing", 1, async ({ page, url }) => {
-  let count = 0;
+  let count = 0, conclusionCount = 0;
   for (const lesson of readCourse().lessons) {
     for (const { id } of lesson.steps) {
       // This step's button reloads the page.
@@ -80,9 +80,13 @@ pageWalk("a double click on a button of a lesson does one thing", 1, async ({ pa
       await page.waitForSelector(`[data-lesson="${lesson.slug}"][data-step="${id}"]`);
       count += await pressEach(page, () => page.url() === address);
     }
+    const isAtEnd = () => page.url() === url + lessonHash(lesson, LESSON_END);
+    if (isAtEnd()) conclusionCount += 1;
+    count += await pressEach(page, isAtEnd);
   }
 
   assert(count > 300, `only ${count} buttons`);
+  assert(conclusionCount > 10, `only ${conclusionCount} conclusions`);
 });
 
 pageWalk("a double click on a button of a brief does one thing", 1, async ({ page, url }) => {
