@@ -105,8 +105,9 @@ async function observe(): Promise<Record<string, unknown>> {
   for (const [name, [path, body]] of Object.entries(PROBES)) {
     seen[name] = (await ask(`${client}/v3/${path}`, {}, body))?.statusCode;
   }
-  const fromPage = await ask(`${client}/version`, { origin: "http://other.example" });
-  seen.otherOrigin = fromPage?.headers["access-control-allow-origin"];
+  // Both admit a page on localhost unless --cors is given. Only etcd admits other sites by default.
+  const fromPage = await ask(`${client}/version`, { origin: "http://localhost:3000" });
+  seen.admitsLocalPage = fromPage?.headers["access-control-allow-origin"] !== undefined;
   if (client.startsWith("http:")) {
     seen.otherHost = (await ask(`${client}/version`, { host: "other.example" }))?.statusCode;
   }
