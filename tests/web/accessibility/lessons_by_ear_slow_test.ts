@@ -2,6 +2,7 @@
 // A reader takes every lesson with the Enter key, and listens.
 
 import assert from "node:assert/strict";
+import { asExample } from "#core/teaching/lessons/course/own_design.ts";
 import { readCourse } from "#lessons/course.ts";
 import { lessonHash } from "#web/addresses/lessons.ts";
 import { withFullStop } from "#web/kit/announcer.ts";
@@ -40,7 +41,9 @@ for (const language of ["en", "zh"]) {
         assert.deepEqual(sentences, [...new Set(sentences)], `"${pressed}" repeated itself`);
         assert(hasFocus, `"${pressed}" dropped the focus`);
       }
-      for (const { id, texts } of lesson.steps) {
+      // This reader has no design, so the last lesson of the path shows an example.
+      const shown = lesson.slug === "27-your-cluster" ? asExample(lesson) : lesson;
+      for (const { id, texts } of shown.steps) {
         const { title, takeaway } = texts[language];
         const sentences = presses.filter(({ step }) => step === id).flatMap(({ heard }) =>
           heard.map(withFullStop)
