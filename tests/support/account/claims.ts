@@ -452,9 +452,12 @@ const PARTS: readonly Claim[] = [
     "voter's log",
     /^(\w+) .*own log was (no )?newer \(entry (\d+), term (\d+)/,
     (s, name, no, index, term) => {
+      const isOwnLog = +index === 0 ||
+        saw(s, name, (view) => holds(view, +index, +term) || view.snapshotIndex === +index);
+      // A line about many campaigns does not say where the candidate's log ended.
+      if (s.line.why.includes("The latest campaign was")) return isOwnLog;
       const [, last, lastTerm] = /ended at entry (\d+), term (\d+)/.exec(s.line.why)!.map(Number);
-      return (+term - lastTerm! || +index - last!) > 0 === !no &&
-        (+index === 0 || saw(s, name, (view) => holds(view, +index, +term) || view.snapshotIndex === +index));
+      return isOwnLog && (+term - lastTerm! || +index - last!) > 0 === !no;
     },
   ],
   [
