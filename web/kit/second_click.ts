@@ -50,7 +50,7 @@ export function guardSecondClicks(): void {
 /** Every browser counts the clicks of a mouse, but a count of taps cannot be relied on. */
 function repeats(event: MouseEvent, { click, drawnAtMs }: Press, isTouch: boolean): boolean {
   const isSoon = event.timeStamp - drawnAtMs < DOUBLE_TAP_MS;
-  // Whoever goes on clicking has seen the new control by then.
+  // A third or later click is a repeat only just after the control was drawn.
   if (!isTouch) return event.detail === 2 || (event.detail > 2 && isSoon);
   return isSoon &&
     Math.hypot(event.clientX - click.clientX, event.clientY - click.clientY) < DOUBLE_TAP_PIXELS;

@@ -1,5 +1,5 @@
-// The membership rules of stored runs whose network reports no connections: the leader goes by the silence of its
-// peers. New runs use membership_rules.ts alone.
+// The membership rules for replaying stored runs whose network reports no connections: a peer is active if a message
+// from it arrived recently. New runs use membership_rules.ts alone.
 
 import { ETCD_ERRORS, type EtcdError } from "../../base/etcd_error.ts";
 import type { LogIndex, MemberId } from "../../base/ids.ts";

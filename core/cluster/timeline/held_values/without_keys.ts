@@ -87,7 +87,7 @@ function keeper(keys: readonly string[]): Keeps {
 
 type Live = NonNullable<RunFile["live"]>;
 
-/** @throws if an entry names an input that no longer comes. */
+/** @throws if an entry refers to an input that the filtered run lacks. */
 function recordingWithout({ recording, replay: original }: Live, keys: readonly string[]): Live {
   const { members, delays, endMs } = recording;
   const entries = filterRun(recording.entries, keeper(keys)).map((entry) => withoutWords(entry, keys));

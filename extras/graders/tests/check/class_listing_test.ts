@@ -65,7 +65,7 @@ Deno.test("a zip's name that is not UTF-8 is shown by its bytes, and a bomb is r
   const zip = Buffer.from(
     zipSync({ "José/raft.py": bytes, "ZZZZ/raft.py": bytes, "zeros": new Uint8Array(1e6) }),
   );
-  for (let at; (at = zip.indexOf("ZZZZ")) >= 0;) zip.set([0xd5, 0xc5, 0xc8, 0xfd], at);
+  while (zip.includes("ZZZZ")) zip.write("d5c5c8fd", zip.indexOf("ZZZZ"), "hex");
 
   const entries = await listArchive(zip, 2e6);
 
@@ -83,7 +83,7 @@ Deno.test("students whose names are in a code page stay apart, and their code is
   );
   // 张三 and 李四 in GBK.
   for (const [name, gbk] of Object.entries({ AAAA: "d5c5c8fd", BBBB: "c0eecbc4" })) {
-    for (let at; (at = zip.indexOf(name)) >= 0;) zip.write(gbk, at, "hex");
+    while (zip.includes(name)) zip.write(gbk, zip.indexOf(name), "hex");
   }
   Deno.writeFileSync(`${root}/class.zip`, zip);
 
