@@ -73,7 +73,7 @@ pageWalk("a double click on a button of a lesson does one thing", 1, async ({ pa
   let count = 0, conclusionCount = 0;
   for (const lesson of readCourse().lessons) {
     for (const { id } of lesson.steps) {
-      // This step's button reloads the page.
+      // This step's button reloads the page, so second_click_e2e_test.ts clicks it in a browser.
       if (id === "tab") continue;
       const address = url + lessonHash(lesson, id);
       await page.goto(address);

@@ -1,6 +1,7 @@
 /// <reference lib="dom" />
 // Real double clicks and quick presses: the second never lands on a new control, and always counts on the same one.
 
+import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { browserTest, newVisitor } from "../../support/browser.ts";
 import { accountOf } from "../../support/page_parts.ts";
@@ -55,4 +56,17 @@ browserTest("quick taps on Write all count", "blank", async ({ url }) => {
   for (let count = 0; count < 4; count++) await page.touchscreen.tap(x + 20, y + 10);
 
   await expect(accountOf(page).getByText(/^You wrote x=/)).toHaveCount(4);
+});
+
+browserTest("a double click on a lesson's reload button reloads once", "blank", async ({ page, url }) => {
+  await page.goto(`${url}#/learn/crash/tab`);
+  await page.getByText("It restarts with its keys").dblclick(HUMAN);
+  let loadCount = 0;
+  page.on("domcontentloaded", () => loadCount += 1);
+
+  await page.getByRole("button", { name: "Reload this page" }).dblclick(HUMAN);
+
+  await page.getByText("A whole cluster can recover from its disks.").waitFor();
+  assert.equal(loadCount, 1);
+  assert.equal(new URL(page.url()).hash, "#/learn/crash/tab");
 });
