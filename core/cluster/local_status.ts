@@ -20,7 +20,7 @@ export interface ProcessStatus {
   /** Injected delays, in addition to the round trips between sites. */
   readonly delays: readonly LinkFault[];
   readonly layout: SiteLayout;
-  /** Without relays, links cannot be cut or delayed. */
+  /** The runner has configured the members itself, and cuts or delays their links in relays. */
   readonly hasRelays: boolean;
 }
 
@@ -40,6 +40,8 @@ export interface LocalStatus extends ProcessStatus {
   }[];
   /** The members run in terminals of their own, and apply partitions and delays themselves. */
   readonly isByHand?: boolean;
+  /** They are a Procfile's, and apply partitions and delays themselves. */
+  readonly holdsFaults?: boolean;
   /** The client URLs that the user gave to `cluster view`. */
   readonly endpoints?: readonly string[];
   /** For the live view of real etcd: by each client URL, the URL at which the runner answers for that member. */
@@ -60,7 +62,7 @@ export function isMembershipChange(command: LocalCommand): command is LocalChang
 export const PROCESS_ACTIONS = ["crash", "restart", "pause", "resume"];
 /** The only actions on members that were started by hand. */
 export const LINK_ACTIONS = ["cut", "mend", "cutBoth", "mendBoth", "heal", "slowNetwork"];
-/** Actions that are unavailable for members started from a Procfile. */
+/** The actions that need members which the runner has configured itself. */
 export const RELAY_ACTIONS = [
   ...LINK_ACTIONS,
   "wipe",

@@ -6,6 +6,10 @@ import { FLOTILLA } from "../base/command_name.ts";
 import type { MemberInfo } from "../member/io.ts";
 import { namesOf } from "./story.ts";
 
+/** On the client port. It answers with the port of the fault listener. */
+export const FAULT_PORT_PATH = "/flotilla/fault-port";
+export const FAULT_HOST = "127.0.0.1";
+/** On the fault listener. */
 export const FAULTS_PATH = "/flotilla/faults";
 export const DELAY_MS_MAX = 10_000;
 

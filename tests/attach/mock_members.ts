@@ -79,7 +79,7 @@ export class MockMembers {
     };
     switch (path) {
       case "/version":
-        return Response.json({ etcdserver: "3.4.0", flotilla: "1.0.0", trace: "/trace" });
+        return Response.json({ etcdserver: "3.4.0", flotilla: "1.0.0", trace: "/trace", byHand: true });
       case "/trace": {
         const body = new ReadableStream({ start: (trace) => void this.#traces.set(number, trace) });
         this.beat(number);

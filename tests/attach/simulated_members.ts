@@ -94,7 +94,7 @@ export class SimulatedMembers {
       case "/version":
         return Response.json({
           etcdserver: "3.5.0",
-          ...one.isTraced && { flotilla: "1.0.0", trace: "/trace" },
+          ...one.isTraced && { flotilla: "1.0.0", trace: "/trace", byHand: true },
         });
       case "/trace": {
         const start = (stream) => void (one.trace = { stream, collector: new TraceCollector(one.id) });

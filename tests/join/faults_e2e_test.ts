@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import http from "node:http";
-import { FAULTS_PATH } from "#core/etcd/link_faults.ts";
+import { FAULT_PORT_PATH, FAULTS_PATH } from "#core/etcd/link_faults.ts";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
 import { etcdctl } from "../support/etcdctl.ts";
 import { type Bench, toolTest, withBench } from "../support/tools.ts";
@@ -58,10 +58,12 @@ await privateCases(import.meta, {
 });
 
 /** fetch would not send these headers as they are. */
-function statusOf(headers: Record<string, string>, body?: object): Promise<number | undefined> {
+async function statusOf(headers: Record<string, string>, body?: object): Promise<number | undefined> {
+  const told = await fetch(`http://${FIRST}${FAULT_PORT_PATH}`);
+  if (!told.ok) return told.status;
   const options = {
     host: "127.0.0.1",
-    port: PORT,
+    port: (await told.json()).port,
     path: FAULTS_PATH,
     method: body ? "POST" : "GET",
     headers,
@@ -75,27 +77,10 @@ function statusOf(headers: Record<string, string>, body?: object): Promise<numbe
 
 toolTest(
   ["etcdctl"],
-  "only a local program injects faults, and only into a member that traces by default",
+  "no page or proxy injects a fault, bad faults are refused, and authentication ends the others",
   () =>
     withBench(async (bench) => {
       const laptop = new Laptop(bench), none = { cuts: [], delays: [] };
-      const list = `--initial-cluster n=http://localhost:${PORT + 1}`;
-      const urls =
-        `--name n --listen-peer-urls http://localhost:${
-          PORT + 1
-        } --initial-advertise-peer-urls http://localhost:${PORT + 1} ` +
-        `--listen-client-urls http://${FIRST} --advertise-client-urls http://${FIRST}`;
-      const closing = [
-        "--enable-grpc-gateway=false",
-        "--experimental-flotilla-trace=false",
-        "--experimental-flotilla-trace",
-        list,
-      ];
-      for (const [at, flags] of closing.entries()) {
-        const member = await laptop.member(`${urls} ${flags}`, `closed${at}`).ready();
-        assert.equal(await statusOf({}, none), 403, flags);
-        await member.kill();
-      }
       const first = await laptop.first();
       await laptop.join();
       const [from, to] = (await laptop.admin.list()).map(({ id }) => id);

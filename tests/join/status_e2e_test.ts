@@ -22,7 +22,7 @@ function tutorialFlags(bench: Bench): string[][] {
 const writes = (port: number) => eventually("a write", async () => await put(port, "key") || null);
 
 await privateCases(import.meta, {
-  async "the tutorials' static cluster tells its status, and says what would allow a fault"(bench) {
+  async "the tutorials' static cluster tells its status, and takes a fault"(bench) {
     const members = tutorialFlags(bench).map((flags) => bench.member(flags));
     for (const [port] of PORTS) await writes(port);
 
@@ -30,7 +30,7 @@ await privateCases(import.meta, {
       await run(bench, "status"),
       /infra1 +running.*\ninfra2 +running.*\ninfra3 +running.*\nThe leader is infra/,
     );
-    assert.match(await run(bench, "isolate infra1"), /etcd's flags; start a cluster with .*cluster start/);
+    assert.match(await run(bench, "isolate infra1"), /infra1 +running, cut off from infra2 infra3/);
 
     await members[0]!.kill();
     await writes(22379);
@@ -64,11 +64,14 @@ await privateCases(import.meta, {
     const url = "https://127.0.0.1:4379";
     await bench.member([
       ...["--name", "secure", "--data-dir", `${bench.root}/data`, "--cert-file", cert, "--key-file", key],
-      ...["--listen-client-urls", url, "--advertise-client-urls", url],
+      ...["--listen-client-urls", url, "--advertise-client-urls", url, "--trusted-ca-file", authority.file],
     ]).ready();
     const statusAt = (ETCDCTL_ENDPOINTS, env = {}) => run(bench, "status", { ETCDCTL_ENDPOINTS, ...env });
 
-    assert.match(await statusAt("127.0.0.1:4379,", { ETCDCTL_CACERT: authority.file }), /secure +running/);
+    const files = { ETCDCTL_CACERT: authority.file, ETCDCTL_CERT: cert, ETCDCTL_KEY: key };
+    assert.match(await statusAt("127.0.0.1:4379,", files), /secure +running/);
+    const refusal = await run(bench, "isolate secure", { ETCDCTL_ENDPOINTS: url, ...files });
+    assert.match(refusal, /take only status.*client certificates/);
     assert.match(await statusAt(url), /no member answers at ETCDCTL_ENDPOINTS.*ETCDCTL_CACERT/);
     assert.match(await statusAt("192.168.1.5:2379"), /only to loopback[^]*ctl endpoint status/);
   },

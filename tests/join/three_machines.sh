@@ -52,7 +52,9 @@ on 1 ctl member list
 # Each machine cuts off its own member, and no other machine may.
 on 2 cluster run isolate default || true
 nsenter --net="/proc/$(cat m2/pid)/ns/net" node -e \
-  'fetch("http://10.9.0.1:2379/flotilla/faults").then(async (one) => console.log(one.status, await one.text()))'
+  'fetch("http://10.9.0.1:2379/flotilla/fault-port").then((one) => one.json())
+    .then(({ port }) => fetch(`http://10.9.0.1:${port}/flotilla/faults`))
+    .catch((error) => console.log("faults from another machine:", error.cause.code))'
 on 1 cluster run isolate default
 await m1/member.log "counts only 1"
 on 1 ctl --command-timeout=1s put isolated yes || echo "the isolated member takes no write"

@@ -32,7 +32,7 @@ toolTest(
       assert.deepEqual(output.match(/(?<=started, )\w+/g)!.sort(), ["default", "infra2", "infra3"]);
       assert.match(output, /no longer has infra\d's address, 10\.9\.0\.3; use --host 10\.9\.0\.4\n/);
       assert.match(output, /neither default nor infra\d answers on this machine/);
-      assert.match(output, /403 faults are injected only from the member's own machine/);
+      assert.match(output, /faults from another machine: ECONNREFUSED/);
       assert.match(output, /the isolated member takes no write[^]*after healing: yes/);
       assert.match(output, /without the first: world[^]*after the move: world/);
     }),

@@ -43,8 +43,8 @@ export interface SpecialSettings {
   readonly raft?: MemberOptions["raft"];
   /** How long the leader may batch entries for this member, which must be a learner. */
   readonly entriesEveryMs?: number;
-  /** Serves the live trace unless a flag decides. */
-  readonly tracesByDefault?: boolean;
+  /** The user has listed no members, so the cluster's ID may be that of any other such cluster. */
+  readonly isUnlisted?: boolean;
   readonly reader?: Reader;
   /** Only the client requests whose path begins with this are served. */
   readonly secret?: string;
@@ -233,7 +233,8 @@ async function runStored(
     disk,
     options,
     isRestart,
-    tracesByDefault: special.tracesByDefault ?? false,
+    isUnlisted: special.isUnlisted ?? false,
+    isByHand: special.isUnlisted === true || special.reader?.isTerminal === true,
     reader: special.reader,
     secret: special.secret,
     ...ports,

@@ -27,6 +27,7 @@ import { createHttpServer, createMetricsServer, type MonitoringParts, NEEDS_SECR
 import { JsonGateway } from "./api/json_gateway.ts";
 import { metricsPage } from "./api/metrics_text.ts";
 import { TraceStream } from "./api/trace_stream.ts";
+import { tracesByDefault } from "./api/watch_rule.ts";
 
 /** Largest gRPC message, in addition to the largest request: etcd's grpcOverheadBytes. */
 const GRPC_OVERHEAD_BYTES = 512 * 1024;
@@ -50,8 +51,8 @@ export interface ServedMember extends ClientPorts {
   readonly member: Member;
   /** Those of the member's recovery. */
   readonly outputs: readonly Output[];
-  /** Serves the live trace unless a flag decides. */
-  readonly tracesByDefault: boolean;
+  /** A person has started it: at a terminal, or without a list of members. */
+  readonly isByHand: boolean;
   /** If set, only requests whose path begins with it are served. */
   readonly secret?: string | undefined;
 }
@@ -111,16 +112,11 @@ export class MemberServices {
       streamCountMax: config.maxConcurrentStreams,
       bodyBytesMax: 2 * (maxRequestBytes + GRPC_OVERHEAD_BYTES),
     });
-    // Without the gateway, a web page cannot read the keys, so it must not see them in the trace.
-    const isByDefault = parts.tracesByDefault && !config.isTraceGiven && config.jsonGateway;
+    const isByDefault = tracesByDefault(config);
     this.#trace = config.traceServed || isByDefault
       ? new TraceStream(member, options.id, { isByDefault })
       : null;
-    this.#faults = new FaultControl({ ...parts, findLagging }, {
-      isStatic: !parts.tracesByDefault,
-      isTraceGiven: config.isTraceGiven,
-      lacksGateway: !config.jsonGateway,
-    });
+    this.#faults = new FaultControl({ ...parts, findLagging });
     const metrics = {
       api: this.#api,
       member,
@@ -157,6 +153,7 @@ export class MemberServices {
       v2: config.v2.isServed ? this.#v2 : null,
       trace: this.#trace,
       faults: this.#faults,
+      isByHand: this.#parts.isByHand,
       policy: pagePolicy(config, config.advertiseClientUrls),
       secret,
     });
@@ -182,6 +179,11 @@ export class MemberServices {
       http,
     });
     this.#logAddresses();
+  }
+
+  /** Call this once the member has caught up. */
+  serveFaults(): void {
+    this.#faults.open();
   }
 
   #grpc() {
@@ -248,7 +250,7 @@ export class MemberServices {
     this.#api.close();
     this.#v2.close();
     this.#trace?.close();
-    await Promise.all([clientPort, httpPort, metricsPort].map((port) => port.close()));
+    await Promise.all([clientPort, httpPort, metricsPort, this.#faults].map((port) => port.close()));
   }
 }
 

@@ -12,16 +12,21 @@ export interface Versions {
   readonly clusterVersion: string | null;
 }
 
-/**
- * Body of GET /version: etcd's fields, then Flotilla's.
- * @param tracePath the path of the live trace, if it is served.
- */
-export function versionJson({ release, clusterVersion }: Versions, tracePath?: string): string {
+/** For the live view, where the trace is served. */
+interface Watching {
+  /** The path of the live trace. */
+  readonly trace?: string;
+  /** A person has started the member, so advice about systemd does not apply. */
+  readonly byHand?: boolean;
+}
+
+/** Body of GET /version: etcd's fields, then Flotilla's. */
+export function versionJson({ release, clusterVersion }: Versions, watching: Watching = {}): string {
   return JSON.stringify({
     etcdserver: release.version,
     etcdcluster: clusterVersion ?? "not_decided",
     ...(isNewer(release.version, "3.5") ? { storage: clusterVersion ?? "unknown" } : {}),
     flotilla: FLOTILLA_VERSION,
-    ...(tracePath === undefined ? {} : { trace: tracePath }),
+    ...watching,
   });
 }

@@ -30,6 +30,10 @@ export const ROUTES = {
     ["vars",      "/debug/vars",                READ,              "whitelisted", "cors"],
     ["version",   "/version",                   READ,              "monitor",     "any"],
     ["trace",     "/flotilla/trace",            "GET",             "whitelisted", "cors"],
+    ["faultPort", "/flotilla/fault-port",       "GET",             "own",         "none"],
+  ]),
+  /** A member's fault listener, on loopback. */
+  faults: routes([
     ["faults",    "/flotilla/faults",           "GET POST",        "own",         "none"],
   ]),
   /** --listen-metrics-urls */

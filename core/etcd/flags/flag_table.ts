@@ -218,7 +218,7 @@ Proxy:
 Experimental:
   --experimental-flotilla-trace 'false'
     Serve a live trace of votes, messages, timers and log at GET /flotilla/trace on the client port. Not an etcd flag.
-    Without this flag, a member that starts alone or with --join or --host serves it while authentication is off.
+    Without this flag, it is served while the JSON gateway is on and authentication is off. false also ends injected faults.
   --experimental-enable-lease-checkpoint 'false'
     Write the remaining time of long leases to the log, so that a new leader does not give them all of it again.
   --experimental-initial-corrupt-check 'false'

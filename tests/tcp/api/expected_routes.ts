@@ -12,8 +12,10 @@ export const EXPECTED: Record<string, Record<string, string>> = {
     ...Object.fromEntries(["/readyz", "/metrics", "/version"].map((path) => [path, "GET@ HEAD@ OPTIONS@"])),
     ...Object.fromEntries(["/v2/machines", "/debug/vars"].map((path) => [path, "GET!@ HEAD!@ OPTIONS@"])),
     "/flotilla/trace": "GET!@ OPTIONS@",
-    "/flotilla/faults": "GET!@ POST!@ OPTIONS@",
+    "/flotilla/fault-port": "GET!@ OPTIONS@",
+    "/flotilla/faults": "OPTIONS@",
   },
+  faults: { "/flotilla/faults": "GET!@ POST!@", "/v3/kv/put": "" },
   metrics: { "/health": "GET HEAD", "/metrics": "GET HEAD", "/v3/kv/put": "" },
   peer: {
     ...Object.fromEntries(

@@ -17,6 +17,7 @@ import { startProcesses } from "#workers/tools/local_cluster/startup.ts";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { freePortRange } from "#workers/tools/local_members/ports.ts";
 import { CHROMIUM_FLAGS, TEST_BROWSER } from "../../support/chromium.ts";
+import { FAULT_PORT_PATH } from "#core/etcd/link_faults.ts";
 import { findProgram } from "../../support/programs.ts";
 import { type Bench, singleMemberFlags, withBench } from "../../support/tools.ts";
 import { EXPECTED, TOKEN } from "./expected_routes.ts";
@@ -75,6 +76,7 @@ async function startMemberAndRelays(bench: Bench): Promise<Listener[]> {
   return [
     ...[client, gateway, observer].map((port) => ({ table: "client", port })),
     ...[peer, observerPeer].map((port) => ({ table: "peer", port })),
+    { table: "faults", port: JSON.parse(await textAt(urlAt(client) + FAULT_PORT_PATH)).port },
     { table: "metrics", port: metrics },
     { table: "proxy", port: proxy },
     { table: "grpcProxy", port: grpcProxy },

@@ -78,19 +78,8 @@ Deno.test("a stalled reader misses trace lines, is told how many, and is eventua
   }
 });
 
-Deno.test("a member of a static cluster serves no trace without the flag, and mentions none", async () => {
-  await withBench(async (bench) => {
-    const [ports] = freePorts(1);
-    await bench.member(singleMemberFlags(bench, "alone", ports!)).ready();
-    const url = `http://127.0.0.1:${ports![0]}`;
-    const refused = await fetch(url + TRACE_PATH);
-    assert.equal(refused.status, 404, await refused.text());
-    assert.equal((await (await fetch(`${url}/version`)).json()).trace, undefined);
-  });
-});
-
 Deno.test("the trace of three members shows heartbeats, a put in the log, and the votes after the leader's death", async () => {
-  const options = { extra: ["--experimental-flotilla-trace", "--cors", "http://page.example"] };
+  const options = { extra: ["--cors", "http://page.example"] };
   await withCluster(freePorts(3), options, async (cluster) => {
     const release = await (await fetch(`http://${cluster.endpoint(0)}/version`)).json();
     assert.equal(release.trace, TRACE_PATH);

@@ -4,12 +4,11 @@
 // are used. One id depends on the second in which the member was added; it is replaced by the tutorial's.
 
 import assert from "node:assert/strict";
-import { fileURLToPath } from "node:url";
 import { etcdctl, etcdctlTest } from "../../support/etcdctl.ts";
 import { eventually, fixedPorts, freePorts } from "#workers/tools/local_members/member_process.ts";
 import { runCluster, withBench } from "../../support/tools.ts";
+import { CLUSTER, memberPath, tutorialCommand } from "./tutorial_commands.ts";
 
-const CLUSTER = "infra3=http://127.0.0.1:32380,infra2=http://127.0.0.1:22380,infra1=http://127.0.0.1:12380";
 const CLUSTER_ID = "ef37ad9dc622a7c4";
 /** The id of infra4 in the tutorial's run. */
 const TUTORIAL_ID = "72a6d8ad06c5d803";
@@ -93,7 +92,13 @@ ETCD_INITIAL_CLUSTER_STATE="existing"
       await fourth.ready();
       assert.equal(await table(), tableOf(NARROW_RULE, NARROW_HEAD, [STARTED, ...NARROW_THREE], id));
 
-      const removed = await etcdctl(one, "member", "remove", id);
+      // The fourth member runs outside the Procfile, and a partition must cut its link too.
+      const isolated = await runCluster(bench, ...goreman, "run", "isolate", "etcd2").ended;
+      assert.match(isolated.output, /^infra2 +running, cut off from infra1 infra3 infra4$/m);
+      assert.doesNotMatch((await runCluster(bench, ...goreman, "run", "heal").ended).output, /cut off|error/);
+      await eventually("a put", () => etcdctl(two, "--command-timeout=1s", "put", "healed", "1"));
+
+      const removed = await eventually("the removal", () => etcdctl(one, "member", "remove", id));
       assert.equal(removed, `Member ${padded} removed from cluster ${CLUSTER_ID}\n`);
       assert.match((await fourth.ended).output, /permanently removed from the cluster/);
       assert.equal(await table(), narrow);
@@ -139,20 +144,6 @@ fd422379fda50e48, started, infra3, http://127.0.0.1:32380, http://127.0.0.1:3237
     assert.equal((await runner.kill("SIGINT")).code, 0);
   });
 });
-
-/** The tutorial's command for member `i`; its data goes into the working directory. */
-function tutorialCommand(i: number, cluster: string, state: "new" | "existing"): string {
-  const client = `http://127.0.0.1:${i === 1 ? "" : i}2379`, peer = `http://127.0.0.1:${i}2380`;
-  return `etcd --name infra${i} --listen-client-urls ${client} --advertise-client-urls ${client} ` +
-    `--listen-peer-urls ${peer} --initial-advertise-peer-urls ${peer} --initial-cluster-token etcd-cluster-1 ` +
-    `--initial-cluster ${cluster} --initial-cluster-state ${state}`;
-}
-
-/** A PATH on which `etcd` is our member, as a user would set it. */
-function memberPath(): Record<string, string> {
-  const bin = fileURLToPath(new URL("../../../bin", import.meta.url));
-  return { PATH: `${bin}:${Deno.env.get("PATH")}`, DENO: Deno.execPath() };
-}
 
 /** etcdctl's table: rows are sorted by id, and the added member's id differs in each run. */
 function tableOf(rule: string, head: string, rows: readonly string[], addedId = TUTORIAL_ID): string {

@@ -50,7 +50,7 @@ export const attachEn = {
     "A load balancer works too: one address for all members. The page then shows one member at a time.",
   ],
   traceNeed:
-    "Flotilla members also report votes, messages, timers and their log. With a static member list or authentication, they need this flag:",
+    "Flotilla members also report votes, messages, timers and their log. Under authentication, they need this flag:",
 
   errors: {
     none: () => "Enter the client URL of at least one member.",

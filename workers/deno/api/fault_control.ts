@@ -1,56 +1,83 @@
-// /flotilla/faults: lets a program on this machine cut and delay the member's links. SECURITY.md states who may ask.
-// The route's row keeps web pages out.
+// Lets a program on this machine cut and delay the member's links. Behind a relay such as `gateway`, nginx or ssh,
+// every client of the client port seems local. So faults have a loopback listener of their own, at any free port,
+// and the client port only says which one. The routes' rows keep web pages out.
 
 import type http from "node:http";
+import type net from "node:net";
 import { fromUtf8 } from "#core/base/bytes.ts";
-import { FLOTILLA } from "#core/base/command_name.ts";
 import { parsedJson } from "#core/base/json.ts";
-import { type FaultReport, LAGGING_QUERY, NO_FAULTS, readFaults } from "#core/etcd/link_faults.ts";
+import { errorText } from "#core/base/refusal.ts";
+import type { MemberConfig } from "#core/etcd/flags/flags.ts";
+import {
+  FAULT_HOST,
+  type FaultReport,
+  LAGGING_QUERY,
+  NO_FAULTS,
+  readFaults,
+} from "#core/etcd/link_faults.ts";
 import type { Member } from "#core/member/member.ts";
 import type { MemberOptions } from "#core/member/options.ts";
 import { refused, sendRefusal } from "#workers/routes/admit.js";
+import { ROUTES } from "#workers/routes/routes.js";
+import { recordFaultPort } from "../disk/fault_port_file.ts";
+import { httpListener } from "../net/http_listener.ts";
+import { closeServer } from "../net/listen.ts";
 import { readBody } from "../net/read_body.ts";
 import type { PeerHttp } from "../peer/peer_http.ts";
+import { AUTH_OBJECTION, flagObjection } from "./watch_rule.ts";
 
 const BODY_BYTES_MAX = 64 * 1024;
+const CONNECTION_COUNT_MAX = 16;
+const IDLE_MS_MAX = 15_000;
 
 export type FindLagging = () => Promise<FaultReport["lagging"]>;
 
 interface Parts {
+  readonly config: MemberConfig;
   readonly findLagging: FindLagging;
   readonly member: Member;
   readonly network: PeerHttp;
   readonly options: MemberOptions;
-}
-
-/** Why a member does not serve its trace by default, and so does not accept faults. */
-interface Obstacles {
-  readonly isStatic: boolean;
-  readonly isTraceGiven: boolean;
-  readonly lacksGateway: boolean;
-}
-
-function flagObjection({ isStatic, isTraceGiven, lacksGateway }: Obstacles): string | null {
-  if (isStatic) {
-    return "faults are off in a member whose peers are listed or discovered by etcd's flags; start a cluster with " +
-      `${FLOTILLA} cluster start, or with ${FLOTILLA} member and --join`;
-  }
-  const remedies = [
-    ...(isTraceGiven ? ["without --experimental-flotilla-trace (also in its member/start.json)"] : []),
-    ...(lacksGateway ? ["with --enable-grpc-gateway"] : []),
-  ];
-  return remedies.length === 0
-    ? null
-    : `faults are off by this member's flags; start it ${remedies.join(" and ")}`;
+  /** Only an observer has one. */
+  readonly secret?: string | undefined;
 }
 
 export class FaultControl {
   readonly #parts: Parts;
   readonly #flagObjection: string | null;
+  #server: http.Server | null = null;
+  /** The port, or why there is none. */
+  #opened: Promise<number | string> = Promise.resolve("faults are off until this member has caught up");
 
-  constructor(parts: Parts, obstacles: Obstacles) {
+  constructor(parts: Parts) {
     this.#parts = parts;
-    this.#flagObjection = flagObjection(obstacles);
+    this.#flagObjection = parts.secret === undefined
+      ? flagObjection(parts.config)
+      : "faults are off in an observer";
+  }
+
+  /** Call this once the member has caught up. Until then, it may not know that authentication is on. */
+  open(): void {
+    if (this.#flagObjection !== null) return;
+    const server = httpListener(ROUTES.faults, ({ request, response }) => this.#answer(request, response));
+    server.maxConnections = CONNECTION_COUNT_MAX;
+    server.timeout = IDLE_MS_MAX;
+    this.#server = server;
+    this.#opened = new Promise((resolve) => {
+      server.on("error", (error) => resolve(`faults need a port on ${FAULT_HOST}: ${errorText(error)}`));
+      server.listen({ host: FAULT_HOST, port: 0 }, () => {
+        const { port } = server.address() as net.AddressInfo;
+        recordFaultPort(this.#parts.config, port);
+        resolve(port);
+      });
+    });
+  }
+
+  async close(): Promise<void> {
+    if (typeof await this.#opened !== "number") return;
+    recordFaultPort(this.#parts.config, null);
+    this.#server!.closeAllConnections();
+    await closeServer(this.#server!);
   }
 
   /** Call this after each step. Once authentication is on, no request could end a fault any more. */
@@ -59,13 +86,27 @@ export class FaultControl {
     if (faults.isActive && member.machine.auth.enabled) faults.replace(NO_FAULTS);
   }
 
-  async answer(request: http.IncomingMessage, response: http.ServerResponse): Promise<void> {
+  /** For the client port. The number is of no use on another machine. */
+  async answerPort(response: http.ServerResponse): Promise<void> {
+    const port = this.#objection ?? await this.#opened;
+    if (typeof port === "string") return sendRefusal(response, refused(403, port));
+    response.writeHead(200, { "Content-Type": "application/json" }).end(JSON.stringify({ port }));
+  }
+
+  get #objection(): string | null {
+    return this.#flagObjection ?? (this.#parts.member.machine.auth.enabled ? AUTH_OBJECTION : null);
+  }
+
+  async #answer(request: http.IncomingMessage, response: http.ServerResponse): Promise<void> {
     const { member, network } = this.#parts;
-    const objection = this.#objection(request);
+    // An HTTP proxy follows the member list, to which a remote client could add this port.
+    const objection = "x-forwarded-for" in request.headers
+      ? "faults are injected only from the member's own machine; run the command there, with no proxy"
+      : this.#objection;
     if (objection !== null) return sendRefusal(response, refused(403, objection));
     const body = await readBody(request, BODY_BYTES_MAX);
-    const members = member.machine.members.list(),
-      peers = members.map(({ id }) => id).filter((id) => id !== member.id);
+    const members = member.machine.members.list();
+    const peers = members.map(({ id }) => id).filter((id) => id !== member.id);
     if (request.method === "POST") {
       const faults = body && readFaults(parsedJson(fromUtf8(body)), member.id, peers);
       if (faults === null) {
@@ -85,16 +126,5 @@ export class FaultControl {
       ...network.faults.present,
     };
     response.writeHead(200, { "Content-Type": "application/json" }).end(JSON.stringify(report));
-  }
-
-  #objection({ socket, headers }: http.IncomingMessage): string | null {
-    const isLocal = /^(::1$|(::ffff:)?127\.)/.test(socket.remoteAddress ?? "");
-    if (!isLocal || "x-forwarded-for" in headers) {
-      return "faults are injected only from the member's own machine; run the command there, with no proxy";
-    }
-    if (this.#flagObjection !== null) return this.#flagObjection;
-    return this.#parts.member.machine.auth.enabled
-      ? `faults cannot be injected while authentication is on; turn it off with ${FLOTILLA} ctl --user root auth disable`
-      : null;
   }
 }

@@ -56,7 +56,8 @@ export interface Reader {
 }
 
 type WatchedMember =
-  & Pick<ServedMember, "config" | "log" | "member" | "network" | "options" | "tracesByDefault">
+  & Pick<ServedMember, "config" | "log" | "member" | "network" | "options">
+  & { readonly isUnlisted: boolean }
   & {
     readonly reader?: Reader | undefined;
     readonly isRestart: boolean;
@@ -191,9 +192,9 @@ export class ClusterWatch {
    * follower may lag, but if it founded the cluster, the members that it has yet to learn of are newer than itself.
    */
   #callers(): readonly Caller[] {
-    const { member, network, options: { id, clusterId }, tracesByDefault, peers } = this.#parts;
+    const { member, network, options: { id, clusterId }, isUnlisted, peers } = this.#parts;
     const isFounder = member.machine.members.get(id) !== undefined && this.#parts.reader?.isFounder;
-    for (const { id: caller, peerUrls } of tracesByDefault ? network.unlisted : []) {
+    for (const { id: caller, peerUrls } of isUnlisted ? network.unlisted : []) {
       if (member.isRemoved(caller) || member.machine.members.get(caller) !== undefined) continue;
       const isOlder = (peers.ageOf(peerUrls[0]!) ?? 0) > (peers.ageMs ?? Infinity);
       if (member.leader !== id && !(isFounder && isOlder)) continue;

@@ -1,4 +1,4 @@
-// Reads the status of members that accept no faults, such as a static cluster's or etcd's own, through etcd's API.
+// Reads the status of members that accept no faults, such as etcd's own, through etcd's API.
 
 import { readFileSync } from "node:fs";
 import type tls from "node:tls";
@@ -6,27 +6,24 @@ import { FLOTILLA } from "#core/base/command_name.ts";
 import { shortId } from "#core/base/ids.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 import type { LocalStatus } from "#core/cluster/local_status.ts";
-import { hostIn, portIn } from "#core/etcd/flags/urls.ts";
-import { isLoopback } from "#core/etcd/flags/urls.ts";
+import { portIn } from "#core/etcd/flags/urls.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import type { StatusResponse } from "#core/member/wire/gen/rpc_pb.ts";
 import { uint64ToId } from "#core/member/wire/integers.ts";
 import { ApiClient, ClusterError as CallError, type Login } from "../../deno/client/api_client.ts";
 import { ClusterAdmin } from "../../deno/client/cluster_admin.ts";
 import { findLagging } from "../../deno/diagnosis/lagging.ts";
-import { membersInFolder, USUAL_CLIENT_URLS } from "../../deno/restart/folder.ts";
 import { ClusterError } from "./cluster_error.ts";
+import { heldClientUrls, isLocal, namedEndpoints, placesToLook } from "./member_places.ts";
 import { HOST } from "./members.ts";
 import { memberLines } from "./status_text.ts";
 
 const ANSWER_MS_MAX = 2_000;
-/** The client URLs of infra2 and infra3 in etcd's tutorials, and of infra1 in its Procfile. */
-const TUTORIAL_CLIENT_URLS = [12379, 22379, 32379].map((port) => `http://${HOST}:${port}`);
 const NEEDS_LOGIN = /user name is empty|authentication failed|permission denied/;
 
 export const TAKES_NO_FAULTS =
-  `these members take only status. For faults, start a cluster with ${FLOTILLA} cluster start, ` +
-  "which can also run etcd (--etcd)";
+  "these members take only status: they are etcd's own, require client certificates, or run on another " +
+  `machine. For faults, start a cluster with ${FLOTILLA} cluster start, which can also run etcd (--etcd)`;
 
 interface Answer {
   readonly status: StatusResponse;
@@ -45,14 +42,11 @@ export class ApiCluster {
   }
 
   /**
-   * The cluster at $ETCDCTL_ENDPOINTS, or else the members in this folder, or else those at the usual ports.
+   * The cluster at the first of `placesToLook` where a member answers.
    * @throws ClusterError if it needs a login.
    */
   static async find(login: Login | null): Promise<ApiCluster | null> {
-    const named = namedEndpoints();
-    const held = heldClientUrls();
-    const places = named.length > 0 ? [named] : [held, [...USUAL_CLIENT_URLS, ...TUTORIAL_CLIENT_URLS]];
-    for (const urls of places) {
+    for (const urls of placesToLook()) {
       const answers = await Promise.all(urls.filter(isLocal).map((url) => ask(url, login)));
       const first = answers.find((answer) => answer !== null && answer.members.length > 0);
       if (first) return new ApiCluster(first.members, first.status.header!.clusterId, login);
@@ -149,21 +143,6 @@ export function notFoundError(): ClusterError {
   return new ClusterError(`no member answers at ETCDCTL_ENDPOINTS (${urls.join(", ")})${tlsHint}`);
 }
 
-function namedEndpoints(): string[] {
-  const endpoints = Deno.env.get("ETCDCTL_ENDPOINTS")?.match(/[^\s,]+/g) ?? [];
-  return endpoints.map(withScheme);
-}
-
-function isLocal(url: string): boolean {
-  return /^https?:\/\//.test(url) && isLoopback(hostIn(url));
-}
-
-function withScheme(endpoint: string): string {
-  return endpoint.includes("://")
-    ? endpoint
-    : `${Deno.env.get("ETCDCTL_CACERT") ? "https" : "http"}://${endpoint}`;
-}
-
 function tlsOptions(): tls.ConnectionOptions {
   const [ca, cert, key] = ["CACERT", "CERT", "KEY"].map((name) => {
     const path = Deno.env.get(`ETCDCTL_${name}`);
@@ -194,8 +173,4 @@ async function ask(url: string, login: Login | null): Promise<Answer | null> {
   throw new ClusterError(
     `the member at ${url} needs a login (${refusal}); run status with --user NAME:PASSWORD`,
   );
-}
-
-function heldClientUrls(): string[] {
-  return membersInFolder().flatMap(({ isRemoved, clientUrls }) => isRemoved ? [] : clientUrls);
 }

@@ -18,6 +18,7 @@ import type { LocalCluster, LocalMember } from "./local_cluster.ts";
 import { addToMembership, type CallOptions, findContact, removeOrPromote } from "./membership_calls.ts";
 import { labelOf, MembershipWatch } from "./membership_watch.ts";
 import { positionOf, raftStatusOf, whyNotAllServing, whyNotServing } from "./probes.ts";
+import { ProcfileLinks } from "./procfile_links.ts";
 import { describeFailures, quorumNote } from "./startup.ts";
 import { waitFor, type WaitOptions } from "./waiting.ts";
 
@@ -32,12 +33,15 @@ export class ClusterOperator {
   readonly formerLeaders = new Set<string>();
   /** Called when the status may have changed. */
   onChange: () => void = () => {};
+  /** Null unless the members are a Procfile's. */
+  readonly procfileLinks: ProcfileLinks | null;
   readonly #watch: MembershipWatch;
   #isChanging = false;
   #onRemoved: (name: string) => void = () => {};
 
   constructor(cluster: LocalCluster) {
     this.cluster = cluster;
+    this.procfileLinks = cluster.template === null ? new ProcfileLinks(cluster) : null;
     this.#watch = new MembershipWatch(
       cluster,
       ({ name }) => this.#onRemoved(name),
@@ -50,7 +54,8 @@ export class ClusterOperator {
     const leader =
       [...awake.map(({ name }) => name), ...unmanaged].find((name) => name === this.#watch.leader) ?? null;
     const wiped = members.filter((member) => this.wiped.has(member)).map(({ name }) => name);
-    return { ...status, leader, nextName, wiped, unmanaged };
+    const known = { ...status, leader, nextName, wiped, unmanaged };
+    return this.procfileLinks?.complete(known) ?? known;
   }
 
   /** The status, with the members that can reach the leader and have not caught up with it. */
@@ -65,8 +70,9 @@ export class ClusterOperator {
   }
 
   /** Asks the members for the leader and the membership. */
-  refresh(): Promise<void> {
-    return this.#watch.refresh().then(this.onChange);
+  async refresh(): Promise<void> {
+    await Promise.all([this.#watch.refresh(), this.procfileLinks?.refresh()]);
+    this.onChange();
   }
 
   /** Keeps refreshing until the cluster is closed. */
@@ -94,7 +100,11 @@ export class ClusterOperator {
       }
       if (action.kind === "restart") this.refuseIfWiped(action.member);
     }
-    await this.cluster.act(actions);
+    const byMembers: readonly OperatorAction[] = this.procfileLinks === null
+      ? []
+      : actions.filter(isLinkAction);
+    if (byMembers.length > 0) await this.procfileLinks!.act(byMembers);
+    await this.cluster.act(actions.filter((action) => !byMembers.includes(action)));
     for (const action of actions) {
       if (action.kind === "wipe") this.wiped.add(this.cluster.member(action.member));
     }

@@ -21,6 +21,11 @@ export interface ProcessExit extends ProcessEnd {
   readonly wasRemoved: boolean;
 }
 
+export interface Diversion {
+  takes(process: string): boolean;
+  write(process: string, line: string): void;
+}
+
 export interface RunnerOptions {
   readonly entries: readonly ProcessEntry[];
   readonly cwd: string;
@@ -65,8 +70,8 @@ export class ClusterRunner {
   #printedAtMs = 0;
   /** Once set, no process may start, because it would outlive the runner. */
   isClosed = false;
-  /** Once set, it receives the processes' lines, and nothing is printed. */
-  divert: ((process: string, line: string) => void) | null = null;
+  /** Once set, it receives the lines of the processes that it takes, and nothing is printed for those. */
+  divert: Diversion | null = null;
   /** Called when a process starts or ends. */
   onChange: () => void = () => {};
 
@@ -209,13 +214,13 @@ export class ClusterRunner {
     }
     for (const line of lines) {
       slot.log!.add(line);
-      this.divert?.(slot.entry.name, line);
+      if (this.divert?.takes(slot.entry.name)) this.divert.write(slot.entry.name, line);
       this.#print(slot, line);
     }
   }
 
   #print({ entry, index, isMuted }: Slot, line: string): void {
-    if (isMuted || this.divert !== null) return;
+    if (isMuted || this.divert?.takes(entry.name)) return;
     this.#printedAtMs = performance.now();
     const { write, isColoured } = this.#options;
     const width = Math.max(...this.names.map((name) => name.length));

@@ -10,6 +10,8 @@ import type { ClusterOperator } from "./cluster_operator.ts";
 import { describeChanges } from "./status_changes.ts";
 
 const WARNING_COUNT_MAX = 100;
+/** Such as "2026-01-31 22:24:02.108000 W | etcdmain: …", from a Procfile's member without --logger=zap. */
+const TEXT_WARNING = /^\S+ \S+ (?<letter>[WE]) \| (?<caller>[\w/]+): (?<msg>.*)/;
 
 export class EventLines {
   /** Has one log for each member, from this run only. */
@@ -24,11 +26,16 @@ export class EventLines {
   /** Call this before the members start. */
   constructor(operator: ClusterOperator, write: (line: string) => void) {
     const { runner, template } = operator.cluster;
-    this.folder = template!.folder === "." ? "logs.flotilla" : template!.folder;
+    this.folder = template === null || template.folder === "." ? "logs.flotilla" : template.folder;
     this.#operator = operator;
     this.#write = write;
     this.#status = operator.status;
-    runner.divert = (process, line) => this.#onLogLine(process, line);
+    runner.divert = {
+      // A Procfile's other processes, such as an application, print as they do under goreman.
+      takes: (process) =>
+        template !== null || operator.cluster.members.some((one) => one.process === process),
+      write: (process, line) => this.#onLogLine(process, line),
+    };
     runner.onChange = operator.onChange = () => this.#checkSoon();
   }
 
@@ -56,8 +63,8 @@ export class EventLines {
 
   #onLogLine(process: string, line: string): void {
     const name = this.#operator.cluster.members.find((member) => member.process === process)?.name ?? process;
-    this.#save(join(this.folder, `${name}.log`), line);
-    const { level, caller, msg, error, mistake } = Object(parsedJson(line));
+    this.#save(join(this.folder, `${encodeURIComponent(name)}.log`), line);
+    const { level, caller, msg, error, mistake } = Object(parsedJson(line) ?? fieldsOfText(line));
     if (mistake === true) this.#warnOnce(msg);
     else if (level === "error") this.#warnOnce(`${name}: ${[msg, error].filter(Boolean).join(": ")}`);
     // These are about flags and variables, which all members share. The user did not ask for --enable-pprof.
@@ -82,4 +89,11 @@ export class EventLines {
     this.#warnings.add(line);
     if (!this.#operator.cluster.runner.isClosed) this.say(line);
   }
+}
+
+/** The fields that the same line would have in JSON. Text does not say whether a diagnosis is about a mistake. */
+function fieldsOfText(line: string): object {
+  const { letter, caller, msg } = TEXT_WARNING.exec(line)?.groups ?? {};
+  if (letter === undefined) return {};
+  return { level: letter === "E" ? "error" : "warn", caller, msg, mistake: caller === "diagnosis" };
 }

@@ -3,9 +3,13 @@
 
 import type { LocalStatus } from "#core/cluster/local_status.ts";
 import { ClusterError } from "./cluster_error.ts";
-import type { ClusterOperator } from "./cluster_operator.ts";
 
-type Operator = Pick<ClusterOperator, "status" | "formerLeaders">;
+interface Operator {
+  readonly status: LocalStatus;
+  /** The members that commands have meant by the word "leader", oldest first. */
+  readonly formerLeaders: Set<string>;
+}
+
 type NeedsRepair = (member: LocalStatus["members"][number], status: LocalStatus) => boolean;
 
 const REPAIRS = new Map<string, NeedsRepair>([

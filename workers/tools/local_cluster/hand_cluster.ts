@@ -16,10 +16,10 @@ import { catchingUpText } from "#core/etcd/catch_up.ts";
 import type { Faults } from "#core/etcd/link_faults.ts";
 import { ctlCommand, joinCommand } from "#core/etcd/usage_hints.ts";
 import type { MemberInfo } from "#core/member/io.ts";
-import { membersInFolder, USUAL_CLIENT_URLS } from "../../deno/restart/folder.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { isLeaderWord, withFormerLeader } from "./former_leader.ts";
 import { askMember, askWhoLags, findHandMembers, type HandMember } from "./hand_members.ts";
+import { placesToLook } from "./member_places.ts";
 import { NO_DELAY } from "./relay_network.ts";
 import { commandsOf, membersNamed } from "./run_commands.ts";
 import { mayBeUp, sideLines } from "./side_lines.ts";
@@ -37,31 +37,43 @@ export class HandCluster {
   #local: readonly HandMember[] = [];
   /** The last list that a member has reported. */
   #members: readonly MemberInfo[] = [];
+  readonly #names: ReadonlyMap<string, string>;
+  #changeCount = 0;
 
-  constructor(clientUrls: readonly string[]) {
+  /** @param names by client URL, where the caller has names of its own for the members. */
+  constructor(clientUrls: readonly string[], names: ReadonlyMap<string, string> = new Map()) {
     this.#clientUrls = clientUrls;
+    this.#names = names;
+  }
+
+  /** Whether a member on this machine takes faults. */
+  get isFound(): boolean {
+    return this.#local.length > 0;
   }
 
   /**
-   * The cluster of the members in this folder, or else of those at the usual ports.
+   * The cluster at the first of `placesToLook` where a member answers.
    * @throws ClusterError
    */
   static async find(): Promise<HandCluster | null> {
-    const held = membersInFolder().flatMap(({ isRemoved, clientUrls }) => isRemoved ? [] : clientUrls);
-    for (const urls of [held, USUAL_CLIENT_URLS]) {
+    for (const urls of placesToLook()) {
       const cluster = new HandCluster(urls);
       await cluster.refresh();
-      if (cluster.#local.length > 0) return cluster;
+      if (cluster.isFound) return cluster;
     }
     return null;
   }
 
   /** @throws ClusterError */
   async refresh(): Promise<void> {
-    this.#local = await findHandMembers(this.#clientUrls).catch((error) => {
+    const changeCount = this.#changeCount;
+    const found = await findHandMembers(this.#clientUrls).catch((error) => {
       this.#local = [];
       throw error;
     });
+    // Answers from before a change would show it undone.
+    if (changeCount !== this.#changeCount) return;
+    this.#local = found;
     this.#members = this.#local.toSorted((a, b) => b.term - a.term)[0]?.members ?? this.#members;
     this.#clientUrls = [...new Set([...this.#clientUrls, ...this.#local.map(({ url }) => url)])];
   }
@@ -157,11 +169,13 @@ export class HandCluster {
       if (holder === undefined) throw elsewhere(ends);
       held.set(holder, after(held.get(holder)!, action));
     }
-    this.#local = await Promise.all(this.#local.map(async ({ id, url }) => {
-      const answer = await askMember(url, this.#faultsOf(held.get(this.#nameOf(id))!));
+    this.#local = await Promise.all(this.#local.map(async (member) => {
+      const { id } = member;
+      const answer = await askMember(member, this.#faultsOf(held.get(this.#nameOf(id))!));
       if (answer === null) throw new ClusterError(`${this.#nameOf(id)} did not take the change; try again`);
       return answer;
     }));
+    this.#changeCount += 1;
   }
 
   /** Names the command that changes the membership of such a cluster. */
@@ -226,14 +240,16 @@ export class HandCluster {
     const isLeader = (id: MemberId | null) => id !== null && this.#nameOf(id) === leader;
     const witness = this.#local.find(({ id }) => isLeader(id)) ??
       this.#local.find((one) => isLeader(one.leader));
-    const lagging = witness && await askWhoLags(witness.url);
+    const lagging = witness && await askWhoLags(witness);
     return lagging?.map((lag) => ({ ...lag, member: this.#nameOf(lag.member) }))
       .filter(({ member }) => !cuts.some(({ from, to }) => from === leader && to === member));
   }
 
   /** Commands and the status use names where the types say IDs. */
   #nameOf(id: MemberId): MemberId {
-    const name = this.#members.find((one) => one.id === id)?.name;
+    const { name, clientUrls = [] } = this.#members.find((one) => one.id === id) ?? {};
+    const given = clientUrls.map((url) => this.#names.get(url)).find((one) => one !== undefined);
+    if (given !== undefined) return given as MemberId;
     const isUnique = this.#members.filter((one) => one.name === name).length === 1;
     return (name && isUnique ? name : shortId(id)) as MemberId;
   }

@@ -55,8 +55,8 @@ run controls the cluster from another terminal. A and B are sites, members, or t
   wait                   wait until there is a leader
   list, status           print the processes, or the members with the leader and faults
 
-Members that you started yourself on this machine take isolate, cut, delay, heal, wait and status. Those
-that take no faults, such as a static cluster's or etcd's own, take status.`,
+Members that you started yourself on this machine take isolate, cut, delay, heal, wait and status. etcd's
+own, and those behind a login or client certificates, take only status.`,
   operandsMax: Infinity,
   takesProgram: true,
   flags: {
@@ -168,7 +168,8 @@ function start(
     needsPortFlag: flags.p !== null || controlPort === 0,
     opensPage: flags.open,
     isJson: flags.json,
-    isPlain: isPlaced && !flags["raw-logs"] && (flags.json ? Deno.stderr : Deno.stdout).isTerminal(),
+    isPlain: members.length > 0 && !flags["raw-logs"] &&
+      (flags.json ? Deno.stderr : Deno.stdout).isTerminal(),
     write: outputOf(flags).write,
   });
 }

@@ -4,6 +4,7 @@ import { ClusterError } from "./cluster_error.ts";
 import type { ClusterOperator } from "./cluster_operator.ts";
 import { isLeaderWord, rememberLeader, withFormerLeader } from "./former_leader.ts";
 import type { CallOptions } from "./membership_calls.ts";
+import { LINK_VERBS } from "./procfile_links.ts";
 import { waitForTurn } from "./rolling_restart.ts";
 import { COMMAND_USAGES, commandsOf, membersNamed } from "./run_commands.ts";
 import { sideLines } from "./side_lines.ts";
@@ -31,7 +32,10 @@ export async function perform(
   words: readonly string[],
   options: CallOptions,
 ): Promise<readonly string[]> {
-  const { runner } = operator.cluster;
+  const { procfileLinks, cluster: { runner } } = operator;
+  if (procfileLinks !== null && LINK_VERBS.includes(words[0]!)) {
+    return await procfileLinks.perform(words, options).finally(operator.onChange);
+  }
   const [verb = "", ...names] = withFormerLeader(operator, words);
   switch (verb) {
     case "list":

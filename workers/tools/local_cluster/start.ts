@@ -67,7 +67,7 @@ export async function runCluster(operator: ClusterOperator, options: StartOption
 async function bringUp(operator: ClusterOperator, options: StartOptions, pageUrl: string): Promise<void> {
   const { cluster } = operator, { runner, template } = cluster;
   const events = options.isPlain ? new EventLines(operator, options.write) : null;
-  const logs = events && join(events.folder, "infra*.log");
+  const logs = events && join(events.folder, template === null ? "*.log" : "infra*.log");
   if (logs !== null) options.write(`Starting the members. Their logs go to ${logs}`);
   else if (template !== null) options.write(`Starting the members with ${flagsOf(cluster)}`);
   const reminders = new Reminders();
@@ -77,7 +77,7 @@ async function bringUp(operator: ClusterOperator, options: StartOptions, pageUrl
     console.error(`\n${lack ?? notice}\nLive view: ${pageUrl}\n`);
   };
   if (events !== null) void operator.follow(events.say, () => {});
-  else if (template !== null) void operator.follow(options.write);
+  else if (cluster.members.length > 0) void operator.follow(options.write);
   const failed = await startProcesses(cluster, options.processes, { onWait });
   // A Procfile runs on without a process that has failed.
   if (failed.length > 0 && template !== null) throw new ClusterError(describeFailures(cluster, failed));
@@ -127,12 +127,14 @@ function summary(
   const voters = members.filter(({ isLearner }) => !isLearner);
   const width = Math.max(...members.map(({ name }) => name.length));
   const victim = hasSites ? members[0]!.site : members[0]!.name;
+  const takesLinkFaults = status.hasRelays || status.holdsFaults;
   const [fault, ...otherFaults] = [
-    ...(status.hasRelays ? ["isolate"] : []),
+    ...(takesLinkFaults ? ["isolate"] : []),
     "fail",
     ...(Deno.build.os === "windows" ? [] : ["pause"]),
     "recover",
-    ...(status.hasRelays ? ["cut", "delay", "heal", "add", "remove"] : []),
+    ...(takesLinkFaults ? ["cut", "delay", "heal"] : []),
+    ...(status.hasRelays ? ["add", "remove"] : []),
   ];
   const notes = [
     ...alarms.map((alarm) =>

@@ -16,7 +16,7 @@ export interface Reading extends EndpointReading {
   readonly figures: MemberMetrics | null;
   /** Different members have answered at this address in turn: it is a load balancer. */
   readonly isBalanced: boolean;
-  readonly release?: { readonly flotilla: string | null; readonly trace?: string | null } | null;
+  readonly release?: { readonly flotilla: string | null; readonly isByHand?: boolean } | null;
 }
 
 export interface KnownMember extends ListedMember {
@@ -44,7 +44,7 @@ export interface Situation {
   readonly alarms: ReadonlySet<AlarmName>;
   /** Every member that has told its version is Flotilla, so etcd and etcdctl may not be installed. */
   readonly isFlotilla: boolean;
-  /** They serve their traces without `cluster start`, as members do that a person has started in terminals. */
+  /** A person has started them in terminals, without `cluster start`. */
   readonly isByHand: boolean;
   /** The user that the page has logged in as. */
   readonly user: string | null;
@@ -77,7 +77,7 @@ export function situationOf({ listed, readings, foreign, user, hasRunner = false
   );
   const releases = readings.flatMap(({ release }) => release ?? []);
   return {
-    isByHand: !hasRunner && releases.length > 0 && releases.every(({ trace }) => trace),
+    isByHand: !hasRunner && releases.length > 0 && releases.every(({ isByHand }) => isByHand),
     isFlotilla: releases.length > 0 && releases.every(({ flotilla }) => flotilla !== null),
     members,
     leader,

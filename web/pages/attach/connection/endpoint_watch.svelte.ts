@@ -25,6 +25,8 @@ export interface Release {
   readonly flotilla: string | null;
   /** Path of the member's trace stream; null where there is none. */
   readonly trace: string | null;
+  /** A person has started it, and no service manager. */
+  readonly isByHand: boolean;
 }
 
 /** What a line of a member's trace adds to the events. */
@@ -157,7 +159,7 @@ export class EndpointWatch {
   async #fetchRelease(): Promise<void> {
     const result = await this.gateway.get("/version");
     if (result.kind !== "ok") return;
-    const { etcdserver, flotilla, trace } = result.value;
+    const { etcdserver, flotilla, trace, byHand } = result.value;
     this.release = {
       etcd: typeof etcdserver === "string" ? etcdserver : this.status?.version ?? "",
       flotilla: typeof flotilla === "string" ? flotilla : null,
@@ -165,6 +167,7 @@ export class EndpointWatch {
       trace: typeof trace === "string" && /^\/[a-z/]{1,60}$/.test(trace) && !trace.startsWith("//")
         ? trace
         : null,
+      isByHand: byHand === true,
     };
     if (this.release.trace !== null && this.trace === null) {
       this.trace = new TraceWatch(this.gateway, this.release.trace, {

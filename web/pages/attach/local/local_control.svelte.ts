@@ -87,10 +87,10 @@ export class LocalControl {
   /** Adds what the members cannot report: their sites, their links, and why they are silent. */
   complete(frame: ClusterFrame): ClusterFrame {
     if (this.status === null) return frame;
-    const { members, cuts, delays, layout, hasRelays, nextName } = this.status;
+    const { members, cuts, delays, layout, hasRelays, holdsFaults, nextName } = this.status;
     const actions = this.runner === null
       ? members.length > 0 ? LINK_ACTIONS : []
-      : [...PROCESS_ACTIONS, ...(hasRelays ? RELAY_ACTIONS : [])];
+      : [...PROCESS_ACTIONS, ...(hasRelays ? RELAY_ACTIONS : holdsFaults ? LINK_ACTIONS : [])];
     const idOf = (name: string) => frame.members.find((member) => member.name === name)?.id;
     const withIds = <Link extends { readonly from: MemberId; readonly to: MemberId }>(
       links: readonly Link[],

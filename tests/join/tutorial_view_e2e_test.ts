@@ -1,0 +1,81 @@
+/// <reference lib="dom" />
+// The live view of the tutorial's own cluster, which has a static list of members and no flag of ours.
+
+import assert from "node:assert/strict";
+import { ClusterOperator } from "#workers/tools/local_cluster/cluster_operator.ts";
+import { PageControl, type Shown } from "#workers/tools/local_cluster/page_control.ts";
+import { procfileCluster } from "#workers/tools/local_cluster/procfile_cluster.ts";
+import { startProcesses } from "#workers/tools/local_cluster/startup.ts";
+import { viewOf } from "#workers/tools/local_cluster/view.ts";
+import { eventually, fixedPorts } from "#workers/tools/local_members/member_process.ts";
+import { browserTest } from "../support/browser.ts";
+import { accountOf } from "../support/page_parts.ts";
+import { type Bench, withBench } from "../support/tools.ts";
+import { CLUSTER, memberPath, tutorialCommand } from "../tcp/start/tutorial_commands.ts";
+import { keysAt, put } from "./terminal.ts";
+
+const PORTS = { infra1: 2379, infra2: 22379, infra3: 32379 };
+const COMMANDS = [1, 2, 3].map((number) => tutorialCommand(number, CLUSTER, "new"));
+
+const STARTS: Record<string, (bench: Bench) => Promise<Shown>> = {
+  async "by hand"(bench) {
+    const run = (command: string) =>
+      bench.run("sh", ["-c", `cd "$0"; exec ${command}`, bench.root], memberPath());
+    await Promise.all(COMMANDS.map((command) => run(command).ready()));
+    return viewOf(["http://localhost:2379"]);
+  },
+
+  async "by Procfile"(bench) {
+    const lines = COMMANDS.map((command, at) => `etcd${at + 1}: cd '${bench.root}'; exec ${command}\n`);
+    Deno.writeTextFileSync(`${bench.root}/Procfile`, lines.join(""));
+    const cluster = procfileCluster(`${bench.root}/Procfile`, { write: () => {}, isColoured: false });
+    bench.keep({ kill: () => cluster.close() });
+    assert.deepEqual(await startProcesses(cluster, cluster.runner.names, {}), []);
+    const operator = new ClusterOperator(cluster);
+    await operator.refresh();
+    return operator;
+  },
+};
+
+for (const [how, start] of Object.entries(STARTS)) {
+  browserTest(
+    `the tutorial's cluster, started ${how}, shows a put on three logs, a failover and the healing`,
+    "blank",
+    ({ page, url, complaints }) =>
+      withBench(async (bench) => {
+        await fixedPorts(2379, 12380, 22379, 22380, 32379, 32380);
+        const control = new PageControl(await start(bench), () => Promise.resolve({ url, close: () => {} }));
+        bench.keep({ kill: () => control.close() });
+        await page.goto(control.url);
+        const account = accountOf(page);
+        const inEveryLog = async (label: string) => {
+          for (const name of Object.keys(PORTS)) {
+            await page.locator(`[data-log-row=${name}]`).getByText(label).first().waitFor({
+              state: "attached",
+            });
+          }
+        };
+
+        await eventually("a write", async () => await put(2379, "/foo") || null);
+        await inEveryLog("/foo");
+
+        const leader = page.locator("[data-member][data-role=leader]");
+        const name = (await leader.getAttribute("data-member"))!;
+        await leader.press("Enter");
+        await page.getByRole("menuitem", { name: /^Isolate/ }).click();
+        await page.locator("[data-fault]").getByText(`${name} is isolated.`).waitFor();
+        const successor = page.locator(`[data-member][data-role=leader]:not([data-member=${name}])`);
+        const port = PORTS[(await successor.getAttribute("data-member"))!];
+        await eventually("a write", async () => await put(port, "/new") || null);
+
+        await page.getByRole("button", { name: /^Heal/ }).click();
+        await account.getByText("You healed the network.").waitFor();
+        assert.deepEqual(await keysAt(PORTS[name]), ["/foo", "/new"]);
+        await inEveryLog("/new");
+        await page.goto("about:blank");
+        // The browser reports each request that a member refuses or misses.
+        const others = complaints.filter((line) => !/net::ERR_|Failed to load resource/.test(line));
+        complaints.splice(0, Infinity, ...others);
+      }),
+  );
+}
