@@ -3,8 +3,10 @@
 import type { ClusterId, MemberId, Term } from "../base/ids.ts";
 import type { Lag } from "./catch_up.ts";
 import { FLOTILLA } from "../base/command_name.ts";
+import { type Reason, reasonsOf, verbatim } from "../base/reason.ts";
 import type { MemberInfo } from "../member/io.ts";
-import { namesOf } from "./story.ts";
+import { toldNames } from "./story.ts";
+import { TELL } from "./story_sentences.ts";
 
 /** On the client port. It answers with the port of the fault listener. */
 export const FAULT_PORT_PATH = "/flotilla/fault-port";
@@ -12,6 +14,36 @@ export const FAULT_HOST = "127.0.0.1";
 /** On the fault listener. */
 export const FAULTS_PATH = "/flotilla/faults";
 export const DELAY_MS_MAX = 10_000;
+
+/** Names the kind of a refusal, so that `cluster run` can phrase it in its own language. */
+export const OBJECTION_HEADER = "x-flotilla-objection";
+
+const TRACE_OFF = "without --experimental-flotilla-trace=false (also in its member/start.json)";
+
+/** Why a member takes no faults. */
+export const FAULT_OBJECTIONS = {
+  faultsClosed: () =>
+    "faults are off, because this member takes only clients with a certificate or a socket file",
+  faultsTraceOff: () => `faults are off by this member's flags; start it ${TRACE_OFF}`,
+  faultsNoGateway: () => "faults are off by this member's flags; start it with --enable-grpc-gateway",
+  faultsBothOff: () =>
+    `faults are off by this member's flags; start it ${TRACE_OFF} and with --enable-grpc-gateway`,
+  faultsUnderAuth: () =>
+    `faults cannot be injected while authentication is on; turn it off with ${FLOTILLA} ctl --user root auth disable`,
+  faultsInObserver: () => "faults are off in an observer",
+  faultsTooEarly: () => "faults are off until this member has caught up",
+  faultsLackPort: () => `faults are off, because this member cannot listen on ${FAULT_HOST}`,
+  faultsByProxy: () =>
+    "faults are injected only from the member's own machine; run the command there, with no proxy",
+};
+
+export type FaultObjection = keyof typeof FAULT_OBJECTIONS;
+
+/** Null unless the header names one. */
+export function objectionNamed(header: unknown): Reason | null {
+  const isKnown = typeof header === "string" && Object.hasOwn(FAULT_OBJECTIONS, header);
+  return isKnown ? reasonsOf(FAULT_OBJECTIONS)[header as FaultObjection]() : null;
+}
 
 /** One direction. The member is at one of its ends. */
 export interface Link {
@@ -69,30 +101,24 @@ export function faultLines(
   { cuts, delays }: Faults,
   self: MemberId,
   members: readonly MemberInfo[],
-): string[] {
-  if (cuts.length + delays.length === 0) {
-    return ["The injected faults are over: this member's links work again."];
-  }
-  const sentences = (links: readonly Link[], say: (direction: string, names: string) => string) => {
+): Reason[] {
+  if (cuts.length + delays.length === 0) return [TELL.faultsOver()];
+  const peersOn = (links: readonly Link[]): Reason[] => {
     const has = (from: MemberId, to: MemberId) => links.some((link) => link.from === from && link.to === to);
-    const directionOf = ({ id }: MemberInfo) =>
-      [has(self, id) && "to", has(id, self) && "from"].filter(Boolean).join(" and ");
-    return [...Map.groupBy(members, directionOf)].filter(([direction]) => direction !== "")
-      .map(([direction, peers]) => say(direction, namesOf(peers)));
+    const directionOf = ({ id }: MemberInfo) => {
+      if (!has(self, id)) return has(id, self) ? TELL.fromPeers : null;
+      return has(id, self) ? TELL.toAndFromPeers : TELL.toPeers;
+    };
+    return [...Map.groupBy(members, directionOf)].flatMap(([direction, peers]) =>
+      direction?.(toldNames(peers)) ?? []
+    );
   };
   return [
-    ...sentences(
-      cuts,
-      (direction, names) => `Injected fault: this member drops all messages ${direction} ${names}.`,
-    ),
+    ...peersOn(cuts).map((peers) => TELL.drops(peers)),
     ...[...Map.groupBy(delays, ({ delayMs }) => delayMs)].flatMap(([ms, links]) =>
-      sentences(
-        links,
-        (direction, names) =>
-          `Injected fault: this member delays messages ${direction} ${names} by ${ms} ms.`,
-      )
+      peersOn(links).map((peers) => TELL.delays(peers, ms))
     ),
-    "To end it, restart this member, or run this in its folder:",
-    `  ${FLOTILLA} cluster run heal`,
+    TELL.endFault(),
+    verbatim(`  ${FLOTILLA} cluster run heal`),
   ];
 }

@@ -2,13 +2,12 @@
 
 import { type MemberId, shortId } from "../base/ids.ts";
 import { singleLine } from "../base/plain_text.ts";
+import { type Reason, verbatim } from "../base/reason.ts";
 import type { MemberInfo } from "../member/io.ts";
 import { majorityOf } from "../member/raft/quorum.ts";
-import { catchingUpText, type Lag } from "./catch_up.ts";
+import type { Lag } from "./catch_up.ts";
 import type { HandOver } from "./hand_over.ts";
-
-/** A member can check only its own links, but the survivors of a failure must also reach each other. */
-const IF_LINKED = "if the rest can reach each other";
+import { TELL } from "./story_sentences.ts";
 
 /** The cluster as one member sees it. */
 export interface ClusterState {
@@ -24,84 +23,74 @@ export interface ClusterState {
 }
 
 /** @param before null for the first lines after a start. */
-export function storyLines(before: ClusterState | null, now: ClusterState): string[] {
+export function storyLines(before: ClusterState | null, now: ClusterState): Reason[] {
   const voters = votersIn(now);
   const opening = voters.length === 1
-    ? `${namesOf(voters)} is the only voter in its cluster.`
-    : `The voters are ${namesOf(voters)}. ${quorumOf(now)}`;
+    ? TELL.onlyVoter(toldNames(voters))
+    : TELL.followedBy(TELL.voters(toldNames(voters)), quorumOf(now));
   const lines = before === null ? [...progressLines(now), opening] : memberLines(before, now);
   if (before?.leader === now.leader) return lines;
-  if (now.leader === null) return [...lines, "This member has no leader. Writes wait until one is elected."];
+  if (now.leader === null) return [...lines, TELL.leaderless()];
   const name = nameAmong(now.members, now.leader), { handOver } = now;
   const isHandedOver = before !== null && handOver?.to === now.leader && handOver.term === now.term;
   return [
-    ...(isHandedOver
-      ? [`${nameAmong(now.members, handOver.from)} handed over the leadership to ${name}.`]
-      : []),
+    ...(isHandedOver ? [TELL.handedOver(nameAmong(now.members, handOver.from), name)] : []),
     ...lines,
-    `${name}${now.leader === now.self ? " (this member)" : ""} is the leader in term ${now.term}.`,
+    (now.leader === now.self ? TELL.leadsHere : TELL.leads)(name, now.term),
   ];
 }
 
-export function progressLines({ members, lagging }: Pick<ClusterState, "members" | "lagging">): string[] {
-  return lagging.map((lag) => `${nameAmong(members, lag.member)} is ${catchingUpText(lag)}.`);
+export function progressLines({ members, lagging }: Pick<ClusterState, "members" | "lagging">): Reason[] {
+  return lagging.map((lag) => TELL.isBehind(nameAmong(members, lag.member), catchingUp(lag)));
+}
+
+export function catchingUp({ applied, committed }: Lag<unknown>): Reason {
+  return TELL.catchingUp(applied ?? -1, committed);
 }
 
 function lagOf({ lagging }: ClusterState, id: MemberId): Lag<MemberId> | undefined {
   return lagging.find(({ member }) => member === id);
 }
 
-function memberLines(before: ClusterState, now: ClusterState): string[] {
-  const ofLearners: string[] = [], ofVoters: string[] = [];
-  const tell = (member: MemberInfo, what: string) =>
-    (member.isLearner ? ofLearners : ofVoters).push(`${nameOf(member)} ${what}.`);
+function memberLines(before: ClusterState, now: ClusterState): Reason[] {
+  const ofLearners: Reason[] = [], ofVoters: Reason[] = [];
+  const tell = ({ isLearner }: MemberInfo, line: Reason) => (isLearner ? ofLearners : ofVoters).push(line);
   for (const member of before.members) {
-    if (!now.members.some(({ id }) => id === member.id)) tell(member, "was removed");
+    if (!now.members.some(({ id }) => id === member.id)) tell(member, TELL.wasRemoved(toldName(member)));
   }
   for (const member of now.members) {
-    const earlier = before.members.find(({ id }) => id === member.id),
-      isDown = now.unreachable.includes(member.id);
-    const lag = lagOf(now, member.id);
-    const remark = lag ? `, and is ${catchingUpText(lag)}` : "";
+    const earlier = before.members.find(({ id }) => id === member.id);
+    const isDown = now.unreachable.includes(member.id);
+    const name = toldName(member), lag = lagOf(now, member.id);
+    const remark = lag ? catchingUp(lag) : "";
     if (member.name === "") {
       if (earlier === undefined) {
-        tell(member, member.isLearner ? "was added as a learner" : "was added, but has not started");
+        tell(member, (member.isLearner ? TELL.addedAsLearner : TELL.addedUnstarted)(name));
       }
     } else if (!earlier?.name || earlier.isLearner !== member.isLearner) {
-      tell(member, member.isLearner ? "is a learner: it copies the log, but has no vote" : `joined${remark}`);
+      tell(member, member.isLearner ? TELL.isLearner(name) : TELL.joined(name, remark));
     } else if (isDown !== before.unreachable.includes(member.id)) {
-      tell(member, isDown ? "is unreachable" : `is back${remark}`);
+      tell(member, isDown ? TELL.isUnreachable(name) : TELL.isBack(name, remark));
     } else if (Boolean(lag) !== Boolean(lagOf(before, member.id))) {
-      tell(member, lag ? `is ${catchingUpText(lag)}` : "has caught up");
+      tell(member, lag ? TELL.isBehind(name, remark) : TELL.caughtUp(name));
     }
   }
-  return ofVoters.length === 0 ? ofLearners : [...ofLearners, [...ofVoters, quorumOf(now)].join(" ")];
+  if (ofVoters.length === 0) return ofLearners;
+  return [...ofLearners, [...ofVoters, quorumOf(now)].reduce((first, next) => TELL.followedBy(first, next))];
 }
 
-function quorumOf(state: ClusterState): string {
+function quorumOf(state: ClusterState): Reason {
   const voters = votersIn(state), needed = majorityOf(voters.length);
   const upCount = voters.filter(({ id, name }) => name !== "" && !state.unreachable.includes(id)).length;
-  const quorum = `Quorum is ${needed} of ${voters.length}`, spare = upCount - needed;
-  if (spare < 0) return `${quorum}, but this member counts only ${upCount}.`;
+  const quorum = TELL.quorum(needed, voters.length), spare = upCount - needed;
+  if (spare < 0) return TELL.tooFewUp(quorum, upCount);
   const readyCount = upCount - voters.filter(({ id }) => lagOf(state, id)).length;
-  if (readyCount < needed) return `${quorum}, so writes wait until ${needed} have caught up.`;
-  if (readyCount < upCount) {
-    const allowed = readyCount === needed
-      ? "none of them may fail for now"
-      : `only ${readyCount - needed} of them may fail for now, ${IF_LINKED}`;
-    return `${quorum} and ${readyCount} are up to date, so ${allowed}.`;
-  }
-  const proviso = spare === 0 ? "" : ` ${IF_LINKED}`;
-  if (upCount < voters.length) {
-    return `${quorum} and ${upCount} are up, so ${spare || "no"} more may fail${proviso}.`;
-  }
-  const tolerated = spare === 0 ? "no member" : spare === 1 ? "one member" : `${spare} members`;
-  const remark = voters.length === 2
-    ? ". Add a third"
-    : voters.length % 2 === 0
-    ? `. That is no more than with ${voters.length - 1}`
-    : "";
-  return `${quorum}, so ${tolerated} may fail${proviso}${remark}.`;
+  if (readyCount < needed) return TELL.tooFewReady(quorum, needed);
+  if (readyCount < upCount) return TELL.someBehind(quorum, readyCount, readyCount - needed);
+  if (upCount < voters.length) return TELL.someDown(quorum, upCount, spare);
+  const tolerated = TELL.allUp(quorum, spare);
+  if (voters.length % 2 === 1) return tolerated;
+  return TELL.followedBy(tolerated, voters.length === 2 ? TELL.addThird() : TELL.noGain(voters.length - 1));
 }
 
 function votersIn({ members }: ClusterState): MemberInfo[] {
@@ -109,25 +98,33 @@ function votersIn({ members }: ClusterState): MemberInfo[] {
 }
 
 /** A member has no name until it has started. */
-export function nameOf({ name, id }: MemberInfo): string {
-  return name === "" ? `Member ${shortId(id)}` : shownName(name);
+function toldName({ name, id }: MemberInfo): Reason {
+  return name === "" ? TELL.unnamed(shortId(id)) : verbatim(shownName(name));
 }
 
-export function nameAmong(members: readonly MemberInfo[], id: MemberId): string {
+export function toldNames(members: readonly MemberInfo[]): Reason {
+  return toldList(members.map(toldName).sort((a, b) => a.text < b.text ? -1 : 1), "and");
+}
+
+/** "a, b and c" */
+export function toldList(words: readonly (string | Reason)[], last: "and" | "or"): Reason {
+  const [first = verbatim(""), ...rest] = words.map((word) =>
+    typeof word === "string" ? verbatim(word) : word
+  );
+  const end = last === "and" ? TELL.listAnd : TELL.listOr;
+  return rest.reduce((list, word, at) => (at === rest.length - 1 ? end : TELL.listComma)(list, word), first);
+}
+
+export function nameOf(member: MemberInfo): string {
+  return toldName(member).text;
+}
+
+export function nameAmong(members: readonly MemberInfo[], id: MemberId): Reason {
   const member = members.find((one) => one.id === id);
-  return member === undefined ? shortId(id) : nameOf(member);
+  return member === undefined ? verbatim(shortId(id)) : toldName(member);
 }
 
 /** Quotes a name with spaces or line breaks, which could pass for a command. */
 export function shownName(name: string): string {
   return /\s/.test(name) ? singleLine(JSON.stringify(name)) : name;
-}
-
-export function namesOf(members: readonly MemberInfo[]): string {
-  return listed(members.map(nameOf).sort(), "and");
-}
-
-/** "a, b and c" */
-export function listed(words: readonly string[], last: "and" | "or"): string {
-  return words.length < 2 ? words.join() : `${words.slice(0, -1).join(", ")} ${last} ${words.at(-1)}`;
 }

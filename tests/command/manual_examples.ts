@@ -55,6 +55,11 @@ const CONTEXTS: readonly Context[] = [
     failing: "put hello minority",
     after: START_OVER,
   },
+  {
+    has: "discovery start",
+    after:
+      "until etcdctl --endpoints localhost:32379 member list | grep -c started | grep 3; do sleep 0.1; done",
+  },
   { has: "member --join localhost:2379", after: START_OVER },
   {
     has: "deno run docs/examples",
@@ -161,6 +166,8 @@ const CONTEXTS: readonly Context[] = [
 const SERVERS: readonly (readonly [command: RegExp, ready: string | null])[] = [
   [/cluster start/, "is ready"],
   [/flotilla member$/, "published"],
+  [/--discovery /, "found [0-9]|published"],
+  [/discovery start/, "serving on"],
   [/member --(join|host)/, "Watch it"],
   [/cluster view/, "Live view"],
   [/observe .*--yes/, "Ctrl-C removes"],

@@ -24,7 +24,7 @@ async function newsWhen({ isThirdDown = false, lagging = [] }): Promise<string> 
     findLagging: async () => checkCount > 0 ? lagging : [],
     lastHandOver: () => null,
   };
-  await narrate(local, (line) => checkCount++ > 0 && line && told.resolve(line), told.promise);
+  await narrate(local, (line) => checkCount++ > 0 && line && told.resolve(line.text), told.promise);
   return await told.promise;
 }
 

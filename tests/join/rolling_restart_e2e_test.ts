@@ -58,7 +58,7 @@ async function revisionAt(place: number): Promise<number> {
 async function statusText(): Promise<string> {
   const cluster = new HandCluster(endpoints.map((endpoint) => `http://${endpoint}`));
   await cluster.refresh();
-  return (await cluster.perform(["status"], {})).join("\n");
+  return (await cluster.perform(["status"], {})).map(({ text }) => text).join("\n");
 }
 
 async function restartInTurn(bench: Bench, obstacle: Obstacle): Promise<void> {

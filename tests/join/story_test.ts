@@ -72,7 +72,10 @@ Deno.test("the story names each change once, with what the cluster then tolerate
   ] as const;
 
   for (const [at, [now, told]] of steps.entries()) {
-    assert.equal(storyLines(at === 0 ? null : state(steps[at - 1]![0]), state(now)).join(" "), told);
+    assert.equal(
+      storyLines(at === 0 ? null : state(steps[at - 1]![0]), state(now)).map(({ text }) => text).join(" "),
+      told,
+    );
     assert.deepEqual(storyLines(state(now), state(now)), []);
   }
 });

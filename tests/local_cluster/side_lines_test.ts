@@ -16,7 +16,9 @@ function outcomes(states: string, isolated: readonly number[]): string[] {
       isolated.includes(i) === isolated.includes(j) ? [] : [{ from: a.name, to: b.name }]
     )
   );
-  return sideLines({ members, cuts, leader: null }).flatMap((line) => /endpoints=(.*)/.exec(line)?.[1] ?? [])
+  return sideLines({ members, cuts, leader: null }).flatMap(({ text }) =>
+    /endpoints=(.*)/.exec(text)?.[1] ?? []
+  )
     .map((line) => line.replace(/localhost:|10\.0\.0\.1:|put hello /g, ""));
 }
 

@@ -32,6 +32,7 @@ export const NIGHTLY: readonly string[] = [
   "tests/embed/embed_e2e_test.ts",
   "tests/join/faults_e2e_test.ts",
   "tests/join/interrupted_e2e_test.ts",
+  "tests/join/language_e2e_test.ts",
   "tests/join/stray_e2e_test.ts",
   "tests/join/three_machines_e2e_test.ts",
   "tests/join/walk_e2e_test.ts",

@@ -116,7 +116,7 @@ export class StormCluster extends LocalCluster {
     const command = [...this.#commandOf(this.members.indexOf(member)), ...flags];
     this.runner.define({ name: member.process, command });
     const problem = this.runner.start(member.process);
-    if (problem !== null) throw new Error(problem);
+    if (problem !== null) throw new Error(problem.text ?? problem);
   }
 
   #commandOf(at: number): readonly string[] {

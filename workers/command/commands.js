@@ -27,12 +27,14 @@ const SERVER = [
   "--ignore-env=LOG_STREAM,LOG_TOKENS,NODE_DEBUG,WS_NO_BUFFER_UTIL,WS_NO_UTF_8_VALIDATE",
 ];
 
+const LOCALE = ["LC_ALL", "LC_MESSAGES", "LANG"];
+
 const MEMBER = {
   entry: "workers/deno/member_main.ts",
   parts: ["workers/deno/credentials/password_worker.ts"],
   permissions: SERVER,
   // etcd's flags as variables, systemd's socket, the name server for DNS discovery, and `ulimit -n`.
-  readsEnv: ["ETCD_*", "NOTIFY_SOCKET", "FLOTILLA_NAME_SERVER", "FLOTILLA_MAX_FILES"],
+  readsEnv: ["ETCD_*", "NOTIFY_SOCKET", "FLOTILLA_NAME_SERVER", "FLOTILLA_MAX_FILES", ...LOCALE],
   v8Flags: [
     // A young generation of 4 MB, collected by one thread, keeps collections short.
     "--min-semi-space-size=4",
@@ -84,7 +86,7 @@ const OWN_COMMANDS = {
     entry: "workers/tools/ctl/main.ts",
     // The user names the endpoints, certificates and snapshot files. Only `lock NAME COMMAND` keeps RUN.
     permissions: [READ, WRITE, RUN, "--allow-net"],
-    readsEnv: ["ETCDCTL_*", "SSL_CERT_FILE"],
+    readsEnv: ["ETCDCTL_*", "SSL_CERT_FILE", ...LOCALE],
   },
   "grpc-proxy": {
     ...MEMBER,

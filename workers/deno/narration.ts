@@ -5,9 +5,11 @@ import type { MemberId, Term } from "#core/base/ids.ts";
 import { faultLines } from "#core/etcd/link_faults.ts";
 import { type ClusterState, nameAmong, progressLines, storyLines } from "#core/etcd/story.ts";
 import { readHint } from "#core/etcd/usage_hints.ts";
+import type { Reason } from "#core/base/reason.ts";
+import { TELL } from "#core/etcd/story_sentences.ts";
 import type { LocalMember } from "./running_member.ts";
 
-export type Tell = (...lines: string[]) => void;
+export type Tell = (...lines: Reason[]) => void;
 
 const CHECK_MS = 100;
 /** A link that is just being opened or replaced does not count as a failure. */
@@ -24,11 +26,11 @@ export function announceFaults({ member, faults }: LocalMember, tell: Tell): voi
  * For a member that has stopped.
  * @param lastTerm its term when it was told to stop.
  */
-export function handOverLines({ member, lastHandOver }: LocalMember, lastTerm: Term): string[] {
+export function handOverLines({ member, lastHandOver }: LocalMember, lastTerm: Term): Reason[] {
   const seen = lastHandOver();
   if (seen?.from !== member.id || seen.to !== member.leader || seen.term <= lastTerm) return [];
-  const [own, successor] = [seen.from, seen.to].map((id) => nameAmong(member.machine.members.list(), id));
-  return [`${own} handed over the leadership to ${successor} before stopping.`];
+  const members = member.machine.members.list();
+  return [TELL.handedOverLast(nameAmong(members, seen.from), nameAmong(members, seen.to))];
 }
 
 /** A voter that returns serves no clients until it has caught up, and its story begins only then. */
@@ -84,7 +86,7 @@ class Narrator {
     this.#local = local;
   }
 
-  async news(): Promise<string[]> {
+  async news(): Promise<Reason[]> {
     const before = this.#told;
     const now = await this.#observe();
     if (now === null) return [];

@@ -2,7 +2,6 @@
 // copied.
 
 import { FLOTILLA } from "../../base/command_name.ts";
-import { singleLine } from "../../base/plain_text.ts";
 import { type Reason, reasonsOf } from "../../base/reason.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 
@@ -61,10 +60,11 @@ export const SHARED_SENTENCES = {
     `If ${name} belongs there, stop it, rename ${dataDir}, and start it with that cluster's --initial-cluster and --initial-cluster-token. Otherwise the caller needs member add, an empty data directory and --initial-cluster-state existing.`,
 };
 
-/** Only a real member has the evidence for these. */
-const LOG_SENTENCES = {
+/** Only a real member has the evidence for these. log_sentences_zh.ts translates them. */
+export const LOG_SENTENCES = {
   noLeader: (name: string) =>
     `${name} reaches a majority, but has no leader. Either the leader cannot reach it, or --election-timeout is too short for this network or disk.`,
+  anotherMember: () => "another member",
   noMembership: (name: string) =>
     `${name} has not received the member list yet. Start the other members: their leader will send it.`,
 
@@ -246,12 +246,4 @@ export function joined(names: readonly (string | Reason)[], last: "and" | "or"):
 
 export function inEnglish(sentences: readonly Reason[]): string {
   return sentences.map(({ text }) => text).join(" ");
-}
-
-/** For a terminal, which does not wrap an indented line: each command gets one, and no name can make one. */
-export function withCommandLines(sentence: Reason): string {
-  const last = sentence.values.at(-1), line = (text: string) => singleLine(text).trim();
-  return typeof last === "object" && last.kind === "command"
-    ? `${line(sentence.text.slice(0, -last.text.length))}\n  ${line(last.text)}`
-    : line(sentence.text);
 }

@@ -381,11 +381,13 @@ Main flags:
   --join ADDRESS
     Join the cluster of the member at this client address, or resume after a stop. Picks a name, ports and a directory.
   --host ADDRESS[:PORT]
-    Serve clients at this address of this machine, on port 2379 or PORT, and peers on the next port.${SUPPORTED_HELP}
+    Serve clients at this address of this machine, on port 2379 or PORT, and peers on the next port.
+  --lang en|zh
+    Language of the explanations at a terminal, instead of the locale's. The log stays in English.${SUPPORTED_HELP}
 Accepted, without effect:
 ${ignored.join("")}
 Write --flag value, --flag=value or -flag. --version prints the version.
-Except for --join and --host, each flag can also be set by an environment variable: ETCD_DATA_DIR for --data-dir.
+Except for --join, --host and --lang, each flag can also be set by an environment variable: ETCD_DATA_DIR for --data-dir.
 The command line takes precedence. Examples are at the top of this text.
 `;
 }

@@ -6,13 +6,15 @@ import type http from "node:http";
 import type net from "node:net";
 import { fromUtf8 } from "#core/base/bytes.ts";
 import { parsedJson } from "#core/base/json.ts";
-import { errorText } from "#core/base/refusal.ts";
 import type { MemberConfig } from "#core/etcd/flags/flags.ts";
 import {
   FAULT_HOST,
+  FAULT_OBJECTIONS,
+  type FaultObjection,
   type FaultReport,
   LAGGING_QUERY,
   NO_FAULTS,
+  OBJECTION_HEADER,
   readFaults,
 } from "#core/etcd/link_faults.ts";
 import type { Member } from "#core/member/member.ts";
@@ -24,7 +26,7 @@ import { httpListener } from "../net/http_listener.ts";
 import { closeServer } from "../net/listen.ts";
 import { readBody } from "../net/read_body.ts";
 import type { PeerHttp } from "../peer/peer_http.ts";
-import { AUTH_OBJECTION, flagObjection } from "./watch_rule.ts";
+import { flagObjection } from "./watch_rule.ts";
 
 const BODY_BYTES_MAX = 64 * 1024;
 const CONNECTION_COUNT_MAX = 16;
@@ -44,16 +46,14 @@ interface Parts {
 
 export class FaultControl {
   readonly #parts: Parts;
-  readonly #flagObjection: string | null;
+  readonly #flagObjection: FaultObjection | null;
   #server: http.Server | null = null;
   /** The port, or why there is none. */
-  #opened: Promise<number | string> = Promise.resolve("faults are off until this member has caught up");
+  #opened: Promise<number | FaultObjection> = Promise.resolve("faultsTooEarly");
 
   constructor(parts: Parts) {
     this.#parts = parts;
-    this.#flagObjection = parts.secret === undefined
-      ? flagObjection(parts.config)
-      : "faults are off in an observer";
+    this.#flagObjection = parts.secret === undefined ? flagObjection(parts.config) : "faultsInObserver";
   }
 
   /** Call this once the member has caught up. Until then, it may not know that authentication is on. */
@@ -64,7 +64,7 @@ export class FaultControl {
     server.timeout = IDLE_MS_MAX;
     this.#server = server;
     this.#opened = new Promise((resolve) => {
-      server.on("error", (error) => resolve(`faults need a port on ${FAULT_HOST}: ${errorText(error)}`));
+      server.on("error", () => resolve("faultsLackPort"));
       server.listen({ host: FAULT_HOST, port: 0 }, () => {
         const { port } = server.address() as net.AddressInfo;
         recordFaultPort(this.#parts.config, port);
@@ -89,21 +89,19 @@ export class FaultControl {
   /** For the client port. The number is of no use on another machine. */
   async answerPort(response: http.ServerResponse): Promise<void> {
     const port = this.#objection ?? await this.#opened;
-    if (typeof port === "string") return sendRefusal(response, refused(403, port));
+    if (typeof port === "string") return object(response, port);
     response.writeHead(200, { "Content-Type": "application/json" }).end(JSON.stringify({ port }));
   }
 
-  get #objection(): string | null {
-    return this.#flagObjection ?? (this.#parts.member.machine.auth.enabled ? AUTH_OBJECTION : null);
+  get #objection(): FaultObjection | null {
+    return this.#flagObjection ?? (this.#parts.member.machine.auth.enabled ? "faultsUnderAuth" : null);
   }
 
   async #answer(request: http.IncomingMessage, response: http.ServerResponse): Promise<void> {
     const { member, network } = this.#parts;
     // An HTTP proxy follows the member list, to which a remote client could add this port.
-    const objection = "x-forwarded-for" in request.headers
-      ? "faults are injected only from the member's own machine; run the command there, with no proxy"
-      : this.#objection;
-    if (objection !== null) return sendRefusal(response, refused(403, objection));
+    const objection = "x-forwarded-for" in request.headers ? "faultsByProxy" : this.#objection;
+    if (objection !== null) return object(response, objection);
     const body = await readBody(request, BODY_BYTES_MAX);
     const members = member.machine.members.list();
     const peers = members.map(({ id }) => id).filter((id) => id !== member.id);
@@ -127,4 +125,8 @@ export class FaultControl {
     };
     response.writeHead(200, { "Content-Type": "application/json" }).end(JSON.stringify(report));
   }
+}
+
+function object(response: http.ServerResponse, objection: FaultObjection): void {
+  sendRefusal(response, refused(403, FAULT_OBJECTIONS[objection](), { [OBJECTION_HEADER]: objection }));
 }

@@ -17,11 +17,14 @@ import { formerMembers } from "#core/etcd/diagnosis/fork.ts";
 import { holdingsOf } from "#core/etcd/diagnosis/holdings.ts";
 import { lostLog, removal, showsRemoval } from "#core/etcd/diagnosis/last_words.ts";
 import { Reminders } from "#core/etcd/diagnosis/reminders.ts";
-import { inEnglish, SAY, withCommandLines } from "#core/etcd/diagnosis/sentences.ts";
+import { inEnglish, SAY } from "#core/etcd/diagnosis/sentences.ts";
 import { SAY_AT_START } from "#core/etcd/flags/start_sentences.ts";
 import { concernsStray } from "#core/etcd/diagnosis/stray.ts";
 import { contentsOf } from "#core/etcd/diagnosis/ways.ts";
 import type { MemberInfo } from "#core/member/io.ts";
+import type { Language } from "#core/base/language.ts";
+import type { Reason } from "#core/base/reason.ts";
+import { lineIn, withCommandLines } from "#core/etcd/terminal_text.ts";
 import type { ServedMember } from "../member_services.ts";
 import type { HistoryGate } from "./history_gate.ts";
 import { findLaggingPeers } from "./lagging.ts";
@@ -48,7 +51,7 @@ export interface Reader {
   /** It was started without --join or a member list. */
   readonly isFounder: boolean;
   /** The commands that start these members, and where to run them. */
-  readonly startLines: (members: readonly MemberInfo[]) => readonly string[];
+  readonly startLines: (members: readonly MemberInfo[]) => readonly Reason[];
   /** When the member's data directory was created. */
   readonly createdAtMs: number;
   /** Called when `Finding.isStray` begins or ceases to hold. */
@@ -288,18 +291,22 @@ export class ClusterWatch {
 
   #log(level: "warn" | "error", finding: Finding): void {
     const { sentences, ways } = finding;
-    // On a terminal, each way begins a paragraph.
-    const text = sentences.map((one) => {
-      const lines = ways.filter((way) => way.sentences.at(-1) === one).flatMap((way) =>
-        this.#startLines(way)
-      );
-      return (ways.some((way) => way.sentences[0] === one) ? "\n" : " ") +
-        [withCommandLines(one), ...lines].join("\n").replace(/\n(?! )/, " ");
-    });
-    this.#parts.log[level]("diagnosis", text.join("").trimStart(), fieldsOf(finding));
+    const textIn = (language: Language) =>
+      sentences.map((one) => {
+        const space = language === "zh" ? "" : " ";
+        const lines = ways.filter((way) => way.sentences.at(-1) === one).flatMap((way) =>
+          this.#startLines(way)
+        );
+        const text = [withCommandLines(one, language), ...lines.map((line) => lineIn(language, line))].join(
+          "\n",
+        );
+        // On a terminal, each way begins a paragraph.
+        return (ways.some((way) => way.sentences[0] === one) ? "\n" : space) + text.replace(/\n(?! )/, space);
+      }).join("").trimStart();
+    this.#parts.log.write(level, "diagnosis", textIn, fieldsOf(finding));
   }
 
-  #startLines({ steps }: Way): readonly string[] {
+  #startLines({ steps }: Way): readonly Reason[] {
     const names = steps.flatMap((step) => step.kind === "start" ? step.names : []);
     const members = this.#members().filter((member) => names.includes(nameOrId(member)));
     return members.length === 0 ? [] : this.#parts.reader?.startLines(members) ?? [];
@@ -312,7 +319,7 @@ export class ClusterWatch {
     if (hadNoLeader) {
       this.#say(
         "majority",
-        SAY_AT_START.hasMajority(name, leader?.name ? nameOrId(leader) : "another member").text,
+        SAY_AT_START.hasMajority(name, leader?.name ? nameOrId(leader) : SAY.anotherMember()),
       );
     }
   }
@@ -327,11 +334,12 @@ export class ClusterWatch {
     if (lagging.length > 0 || this.#timer === null) return;
     this.#reported.clear();
     this.#comparesKeys = false;
-    this.#say("healthy", SAY.agrees(name, contentsOf(holdingsOf(member))).text);
+    this.#say("healthy", SAY.agrees(name, contentsOf(holdingsOf(member))));
   }
 
-  #say(diagnosis: string, msg: string): void {
-    this.#parts.log.info("diagnosis", msg, { msg, diagnosis });
+  #say(diagnosis: string, sentence: Reason): void {
+    const fields = { msg: sentence.text, diagnosis };
+    this.#parts.log.write("info", "diagnosis", (language) => lineIn(language, sentence), fields);
   }
 }
 

@@ -5,9 +5,10 @@ import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
 import { shortId } from "#core/base/ids.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import { idToUint64 } from "#core/member/wire/integers.ts";
+import { TELL } from "#core/etcd/story_sentences.ts";
 import { isClusterError } from "../client/api_client.ts";
 import type { ClusterAdmin } from "../client/cluster_admin.ts";
-import { withNotices } from "../process/notices.ts";
+import { whileWaiting } from "../process/notices.ts";
 import type { Join } from "./join.ts";
 import { unmark } from "./leases.ts";
 import { programAt } from "./survey.ts";
@@ -25,9 +26,7 @@ export function awaitTurn(admin: ClusterAdmin, learner: MemberInfo, { tell, sign
       if (!(await admin.list()).some(({ id, isLearner }) => id === learner.id && isLearner)) return;
       if (program === "flotilla") seenAtMs = performance.now();
       if (performance.now() - seenAtMs < ABANDONED_AFTER_MS[program]) continue;
-      tell(
-        `The join at ${where} was abandoned. Removing its learner, ${learner.name || shortId(learner.id)}.`,
-      );
+      tell(TELL.abandoned(where, learner.name || shortId(learner.id)));
       return await admin.remove(idToUint64(learner.id)).then(
         () => unmark(admin.client, learner.peerUrls),
         (error) => {
@@ -37,8 +36,6 @@ export function awaitTurn(admin: ClusterAdmin, learner: MemberInfo, { tell, sign
       );
     }
   };
-  tell(`Another member is joining at ${where}. This one is next.`);
-  return withNotices(wait(), () => `the join at ${where}. Ctrl-C in its terminal cancels it.`, {
-    onWait: tell,
-  });
+  tell(TELL.isNext(where));
+  return whileWaiting(wait(), () => tell(TELL.awaitsJoin(where)));
 }

@@ -14,6 +14,8 @@ export interface ListenAddress {
 export interface ListenRefusal extends Refusal {
   /** Set if another process has the port of this flag. */
   readonly takenPortFlag?: string;
+  /** The address belongs to no interface of this machine. */
+  readonly isForeign?: true;
 }
 
 /** Connections that may wait to be accepted, as in node:net. */
@@ -144,10 +146,13 @@ function explain({ endpoint, flag }: ListenAddress, error: Error & { code?: stri
       );
     case "EADDRNOTAVAIL":
     case "ENOTFOUND":
-      return refusal(
-        `${at}: this machine has no such address`,
-        "use an address of this machine, or 0.0.0.0 for all of them",
-      );
+      return {
+        ...refusal(
+          `${at}: this machine has no such address`,
+          "use an address of this machine, or 0.0.0.0 for all of them",
+        ),
+        isForeign: true,
+      };
     default:
       return refusal(`${at}: ${error.message}`, "choose another address");
   }

@@ -4,6 +4,7 @@
 
 import { Buffer } from "node:buffer";
 import type { LogLevel } from "#core/etcd/flags/flags.ts";
+import type { Language } from "#core/base/language.ts";
 import { terminalText } from "#core/base/plain_text.ts";
 import { errorText, type Refusal, refusal } from "#core/base/refusal.ts";
 
@@ -19,6 +20,8 @@ const LETTERS: Readonly<Record<LogLevel, string>> = {
 const LEVELS = Object.keys(LETTERS);
 /** Longer lines are hard to read. */
 const COLUMN_COUNT_MAX = 100;
+/** Chinese characters and their punctuation, which take two columns. */
+const WIDE = /[\u3000-\u9fff\uff00-\uff60]/;
 
 export type LogFormat = "text" | "json";
 
@@ -28,6 +31,9 @@ export interface StructuredLine {
   readonly [field: string]: unknown;
 }
 
+/** A line that exists in each language. */
+export type Phrasing = (language: Language) => string;
+
 /** An output for whole lines. */
 export interface LogOutput {
   writeSync(bytes: Uint8Array): number;
@@ -35,6 +41,8 @@ export interface LogOutput {
 }
 
 export class Log {
+  /** That of a diagnosis on a terminal. Everything else is in English. */
+  language: Language = "en";
   readonly #least: number;
   readonly #format: LogFormat;
   readonly #outputs: readonly LogOutput[];
@@ -58,16 +66,26 @@ export class Log {
    * @param part the package, as in etcd: "etcdserver", "rafthttp", "embed".
    * @param structured etcd's own text and fields for this event, for lines of JSON.
    */
-  write(level: LogLevel, part: string, line: string, structured?: StructuredLine): void {
+  write(level: LogLevel, part: string, line: string | Phrasing, structured?: StructuredLine): void {
     if (!this.isOn(level)) return;
-    const at = new Date();
-    const text = this.#format === "json"
-      ? JSON.stringify({ level, ts: at.toISOString(), caller: part, msg: line, ...structured })
-      : `${localTimeText(at)} ${LETTERS[level]} | ${part}: ${line}`;
-    const standsOut = this.#format === "text" && part === "diagnosis" && level !== "info";
+    const at = new Date(), lineIn = typeof line === "string" ? () => line : line;
+    if (this.#format === "json") {
+      const text = JSON.stringify({
+        level,
+        ts: at.toISOString(),
+        caller: part,
+        msg: lineIn("en"),
+        ...structured,
+      });
+      for (const output of this.#outputs) writeTo(output, text);
+      return;
+    }
+    const heading = `${localTimeText(at)} ${LETTERS[level]} | ${part}:`;
     for (const output of this.#outputs) {
-      if (standsOut && output.isTerminal?.()) writeBlock(output, text.slice(0, -line.length - 1), line);
-      else writeTo(output, text);
+      const isForPerson = part === "diagnosis" && output.isTerminal?.();
+      const text = lineIn(isForPerson ? this.language : "en");
+      if (isForPerson && level !== "info") writeBlock(output, heading, text);
+      else writeTo(output, `${heading} ${text}`);
     }
   }
 
@@ -175,7 +193,19 @@ function writeBlock(output: LogOutput, heading: string, text: string): void {
 /** Breaks a text between words, into rows that fit the terminal after `indentCount` columns. */
 export function terminalRows(text: string, indentCount: number): string[] {
   const width = Math.max(40, Math.min(COLUMN_COUNT_MAX, columnCount())) - indentCount - 1;
+  if (WIDE.test(text)) return chineseRows(text, width);
   return text.match(new RegExp(`\\S.{0,${width - 1}}(?=\\s|$)|\\S+`, "g")) ?? [];
+}
+
+/** Chinese has no spaces between words, so a row may also end after a punctuation mark. */
+function chineseRows(text: string, width: number): string[] {
+  const widthOf = (row: string) => row.length + [...row].filter((one) => WIDE.test(one)).length;
+  const rows = [""];
+  for (const piece of text.match(/[^ ，。：；、]*[ ，。：；、]*/g)!) {
+    if (rows.at(-1) !== "" && widthOf(rows.at(-1) + piece.trimEnd()) > width) rows.push("");
+    rows[rows.length - 1] += piece;
+  }
+  return rows.map((row) => row.trim()).filter((row) => row !== "");
 }
 
 function columnCount(): number {

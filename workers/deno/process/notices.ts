@@ -9,13 +9,18 @@ export interface NoticeOptions {
 }
 
 /** Reports `describe()` from time to time until the work has settled. */
-export async function withNotices<T>(
+export function withNotices<T>(
   work: Promise<T>,
   describe: () => string,
   { onWait }: NoticeOptions = { onWait: console.error },
 ): Promise<T> {
+  return whileWaiting(work, () => onWait?.(`Waiting for ${describe()}`));
+}
+
+/** The same, for a caller that phrases the notice itself. */
+export async function whileWaiting<T>(work: Promise<T>, onDue: () => unknown): Promise<T> {
   const notify = () => {
-    onWait?.(`Waiting for ${describe()}`);
+    onDue();
     timer = setTimeout(notify, NOTICE_EVERY_MS);
   };
   let timer = setTimeout(notify, FIRST_NOTICE_MS);

@@ -17,7 +17,8 @@ import {
   without,
 } from "#core/etcd/join/remembered.ts";
 import { URL_FLAGS } from "#core/etcd/join/shorthand.ts";
-import { listed, shownName } from "#core/etcd/story.ts";
+import { listed } from "#core/base/language.ts";
+import { shownName } from "#core/etcd/story.ts";
 import { recordIn, startPathIn, type StartRecord } from "./start_file.ts";
 
 /**

@@ -10,7 +10,8 @@ import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import { channelTo, type GrpcChannel } from "../../deno/client/grpc_channel.ts";
 import type { Header } from "../../deno/http2/hpack.ts";
 import { readEndpoints } from "../../deno/process/subcommand.ts";
-import { explainSilence, noQuorumHint, workingMemberHint } from "./hints.ts";
+import { HINTS } from "./hint_sentences.ts";
+import { explainSilence, workingMemberHint } from "./hints.ts";
 import { Responses, TIMED_OUT } from "../../deno/client/responses.ts";
 import type { Settings } from "./settings.ts";
 
@@ -123,10 +124,9 @@ export class CtlClient {
     const received = await open(callOf({ kind: "status" })).only(performance.now() + SECOND_CHOICE_MS);
     const isAnswering = received.kind === "answer";
     const other = await this.#otherMemberHint(this.#urlOf(endpoint), isAnswering);
-    const fault = isAnswering ? "is cut off from its cluster" : "has stopped answering";
-    if (other.length > 0) this.#hint(`${endpoint} ${fault}.`);
+    if (other.length > 0) this.#hint(isAnswering ? HINTS.cutOff(endpoint) : HINTS.silent(endpoint));
     else if (isAnswering && resultOf(received.answer, "status").leader === null) {
-      this.#hint(noQuorumHint(endpoint));
+      this.#hint(HINTS.noQuorum(endpoint));
     }
     for (const hint of other) this.#hint(hint);
   }

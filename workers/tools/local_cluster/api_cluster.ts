@@ -2,7 +2,6 @@
 
 import { readFileSync } from "node:fs";
 import type tls from "node:tls";
-import { FLOTILLA } from "#core/base/command_name.ts";
 import { shortId } from "#core/base/ids.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 import type { LocalStatus } from "#core/cluster/local_status.ts";
@@ -10,20 +9,18 @@ import { portIn } from "#core/etcd/flags/urls.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import type { StatusResponse } from "#core/member/wire/gen/rpc_pb.ts";
 import { uint64ToId } from "#core/member/wire/integers.ts";
+import type { Reason } from "#core/base/reason.ts";
 import { ApiClient, ClusterError as CallError, type Login } from "../../deno/client/api_client.ts";
 import { ClusterAdmin } from "../../deno/client/cluster_admin.ts";
 import { findLagging } from "../../deno/diagnosis/lagging.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { heldClientUrls, isLocal, namedEndpoints, placesToLook } from "./member_places.ts";
 import { HOST } from "./members.ts";
-import { memberLines } from "./status_text.ts";
+import { jsonLines, leaderLine, memberLines } from "./status_text.ts";
+import { RUN } from "./sentences.ts";
 
 const ANSWER_MS_MAX = 2_000;
 const NEEDS_LOGIN = /user name is empty|authentication failed|permission denied/;
-
-export const TAKES_NO_FAULTS =
-  "these members take only status: they are etcd's own, require client certificates, or run on another " +
-  `machine. For faults, start a cluster with ${FLOTILLA} cluster start, which can also run etcd (--etcd)`;
 
 interface Answer {
   readonly status: StatusResponse;
@@ -55,16 +52,15 @@ export class ApiCluster {
   }
 
   /** The lines of `cluster run status`. */
-  async statusLines(isJson: boolean): Promise<string[]> {
+  async statusLines(isJson: boolean): Promise<Reason[]> {
     const status = await this.#status();
-    if (isJson) return [JSON.stringify(status, null, 2)];
-    const { members, leader } = status;
-    const absence = (url: string) =>
-      url === "" || isLocal(url) ? "stopped or disconnected" : `not on loopback, at ${url}`;
+    if (isJson) return jsonLines(status);
+    const { members } = status;
+    const absence = (url: string) => url === "" || isLocal(url) ? RUN.absent() : RUN.notOnLoopback(url);
     return [
       ...memberLines({ ...status, members: members.filter(({ running }) => running) }),
-      ...members.filter(({ running }) => !running).map((one) => `${one.name}  ${absence(one.clientUrl)}`),
-      leader === null ? "There is no leader." : `The leader is ${leader}.`,
+      ...members.filter(({ running }) => !running).map((one) => RUN.row(one.name, absence(one.clientUrl))),
+      leaderLine(status),
     ];
   }
 
@@ -125,22 +121,11 @@ export function notFoundError(): ClusterError {
   const urls = namedEndpoints();
   if (urls.length === 0) {
     const held = heldClientUrls().filter((url) => !isLocal(url));
-    return new ClusterError(
-      "found no cluster at the usual ports on loopback, the only addresses that this command connects to. If " +
-        "cluster start runs with another control port, name it with -p. For members at other addresses, run:\n" +
-        `  ${FLOTILLA} ctl --endpoints ${shellWord(held.join(",") || "HOST:2379")} endpoint status --cluster`,
-    );
+    return new ClusterError(RUN.notFound(shellWord(held.join(",") || "HOST:2379")));
   }
-  if (!urls.some(isLocal)) {
-    return new ClusterError(
-      "this command connects only to loopback, and ETCDCTL_ENDPOINTS names no such address. For those " +
-        `members, run:\n  ${FLOTILLA} ctl endpoint status --cluster`,
-    );
-  }
-  const tlsHint = urls.some((url) => url.startsWith("https:"))
-    ? "; for TLS, check ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY"
-    : "";
-  return new ClusterError(`no member answers at ETCDCTL_ENDPOINTS (${urls.join(", ")})${tlsHint}`);
+  if (!urls.some(isLocal)) return new ClusterError(RUN.notLoopback());
+  const isSecure = urls.some((url) => url.startsWith("https:"));
+  return new ClusterError(RUN.silentEndpoints(urls.join(", "), Number(isSecure)));
 }
 
 function tlsOptions(): tls.ConnectionOptions {
@@ -170,7 +155,5 @@ async function ask(url: string, login: Login | null): Promise<Answer | null> {
       admin.close();
     }
   }
-  throw new ClusterError(
-    `the member at ${url} needs a login (${refusal}); run status with --user NAME:PASSWORD`,
-  );
+  throw new ClusterError(RUN.needsLogin(url, refusal));
 }

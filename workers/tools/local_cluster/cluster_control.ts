@@ -3,18 +3,23 @@
 // line.
 
 import net from "node:net";
-import { FLOTILLA } from "#core/base/command_name.ts";
+import { reasonOf } from "#core/base/reason.ts";
 import { ClusterError } from "./cluster_error.ts";
 import type { ClusterOperator } from "./cluster_operator.ts";
 import { HOST } from "./members.ts";
 import type { CallOptions } from "./membership_calls.ts";
 import { perform, VERBS } from "./run_request.ts";
+import { RUN } from "./sentences.ts";
+import { phraseIn } from "./sentences_zh.ts";
+import { sayWaiting } from "./waiting.ts";
 
 /** The same default as goreman's. */
 export const CONTROL_PORT = 8555;
 const REQUEST_CHARACTERS_MAX = 4_096;
 /** The prefix of the word that carries the URL-encoded user name and password. */
 const LOGIN = "--login?";
+/** The word that asks for lines in Chinese. */
+const IN_CHINESE = "--lang=zh";
 /** Begins a line that reports progress. */
 const NOTICE = "notice: ";
 /** A busy runner sends its first notice within SILENCE_NOTICE_MS, and later ones within SILENCE_MS_MAX. */
@@ -59,12 +64,14 @@ async function respond(
 ): Promise<void> {
   const loginWord = words.find((word) => word.startsWith(LOGIN));
   const { name, password = "" } = Object.fromEntries(new URLSearchParams(loginWord?.slice(LOGIN.length)));
-  const lines = await perform(operator, words.filter((word) => word !== loginWord), {
+  const language = words.includes(IN_CHINESE) ? "zh" : "en", phrase = phraseIn(language);
+  const lines = await perform(operator, words.filter((word) => word !== loginWord && word !== IN_CHINESE), {
+    language,
     login: name === undefined ? undefined : { name, password },
     onWait: (notice) => socket.write(`${NOTICE}${notice}\n`),
   }).then(
-    (printed) => [...printed, "ok"],
-    (error: Error) => [`error: ${error.message.replaceAll("\n", " ")}`],
+    (printed) => [...printed.map(phrase), "ok"],
+    (error: Error) => [`error: ${phrase(reasonOf(error)).replaceAll("\n", " ")}`],
   );
   socket.resume().end(lines.join("\n") + "\n");
 }
@@ -84,22 +91,26 @@ export function isListening(port: number): Promise<boolean> {
 export async function askRunner(
   port: number,
   words: readonly string[],
-  { login, onWait }: CallOptions = {},
+  options: CallOptions = {},
 ): Promise<readonly string[]> {
-  const [verb = ""] = words;
+  const [verb = ""] = words, { login, onWait, language } = options, address = `${HOST}:${port}`;
   // Without this check, an unknown verb would get no response and look like a runner that is not started.
   if (!VERBS.includes(verb)) {
-    throw new ClusterError(`unknown command "${verb}"; there are ${VERBS.join(", ")}`);
+    throw new ClusterError(RUN.unknownVerb(verb, VERBS.join(", ")));
   }
   const lines: string[] = [];
   let partial = "";
   const socket = net.connect({ port, host: HOST }).setEncoding("utf8").on("error", () => {});
   const silence = setTimeout(
-    () => onWait?.(`Waiting for the cluster on ${HOST}:${port}: no response yet`),
+    () => sayWaiting(RUN.because(RUN.clusterAt(address), RUN.noResponse()), options),
     SILENCE_NOTICE_MS,
   );
   socket.setTimeout(SILENCE_MS_MAX, () => socket.destroy());
-  socket.write([...words, ...(login ? [LOGIN + new URLSearchParams(login)] : [])].join(" ") + "\n");
+  const more = [
+    ...login ? [LOGIN + new URLSearchParams(login)] : [],
+    ...language === "zh" ? [IN_CHINESE] : [],
+  ];
+  socket.write([...words, ...more].join(" ") + "\n");
   socket.on("data", (chunk: string) => {
     clearTimeout(silence);
     const received = (partial + chunk).split("\n");
@@ -112,9 +123,5 @@ export async function askRunner(
   clearTimeout(silence);
   const last = lines.pop() ?? "";
   if (last === "ok") return lines;
-  throw new ClusterError(
-    /^error: (.*)/.exec(last)?.[1] ??
-      `no cluster answers "${verb}" on ${HOST}:${port}; if ${FLOTILLA} cluster start is running, name its ` +
-        "control port with -p",
-  );
+  throw new ClusterError(/^error: (.*)/.exec(last)?.[1] ?? RUN.noRunner(verb, address));
 }

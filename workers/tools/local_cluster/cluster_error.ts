@@ -1,11 +1,10 @@
 // The error type of the local cluster.
 
-/** A problem that the user can correct. Commands print its message without a stack trace. */
-export class ClusterError extends Error {}
+import { Failure, type Reason, verbatim } from "#core/base/reason.ts";
 
-export function notManaged(name: string): ClusterError {
-  return new ClusterError(
-    `${name} was added by hand, so this command controls neither its process nor its links; replace it ` +
-      `with "cluster run remove ${name}" and "cluster run add"`,
-  );
+/** A problem that the user can correct. Commands print its message without a stack trace. */
+export class ClusterError extends Failure {
+  constructor(reason: Reason | string) {
+    super(typeof reason === "string" ? verbatim(reason) : reason);
+  }
 }

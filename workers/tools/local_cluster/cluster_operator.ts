@@ -13,14 +13,15 @@ import {
 } from "#core/cluster/local_status.ts";
 import { siteOf } from "#core/cluster/sites/sites.ts";
 import { findLagging } from "../../deno/diagnosis/lagging.ts";
-import { ClusterError, notManaged } from "./cluster_error.ts";
+import { ClusterError } from "./cluster_error.ts";
 import type { LocalCluster, LocalMember } from "./local_cluster.ts";
 import { addToMembership, type CallOptions, findContact, removeOrPromote } from "./membership_calls.ts";
 import { labelOf, MembershipWatch } from "./membership_watch.ts";
 import { positionOf, raftStatusOf, whyNotAllServing, whyNotServing } from "./probes.ts";
 import { ProcfileLinks } from "./procfile_links.ts";
-import { describeFailures, quorumNote } from "./startup.ts";
+import { describeFailures, quorumNote, whyNoneIsElected } from "./startup.ts";
 import { waitFor, type WaitOptions } from "./waiting.ts";
+import { RUN } from "./sentences.ts";
 
 const REFRESH_EVERY_MS = 1_000;
 const WAIT_TIMEOUT_MS = 30_000;
@@ -96,7 +97,7 @@ export class ClusterOperator {
     if (actions.some(isLinkFault)) await this.#refuseIfBypassed();
     for (const action of actions) {
       if ("member" in action && this.status.unmanaged.includes(action.member)) {
-        throw notManaged(action.member);
+        throw new ClusterError(RUN.notManaged(action.member));
       }
       if (action.kind === "restart") this.refuseIfWiped(action.member);
     }
@@ -116,18 +117,18 @@ export class ClusterOperator {
   /** Waits until there is a leader, and every running member that can reach it serves clients. */
   async waitForLeader(waitOptions: WaitOptions): Promise<void> {
     const { cluster } = this;
-    await waitFor("a leader", async () => {
+    await waitFor(RUN.aLeader(), async () => {
       const contact = await (cluster.template === null ? cluster.leader() : findContact(cluster));
-      if (contact === null) return `none is elected${quorumNote(cluster)}`;
+      if (contact === null) return whyNoneIsElected(cluster);
       const near = cluster.awake.filter(({ name }) => cluster.network.areConnected(name, contact.name));
       // A leader that has just lost its quorum does not know it yet.
       const note = this.#watch.unmanaged.length > 0
         ? ""
         : quorumNote({ members: cluster.members, awake: near });
-      if (note !== "") return `${contact.name} cannot reach a quorum`;
+      if (note !== "") return RUN.lacksQuorum(contact.name);
       const statuses = await Promise.all(near.map(raftStatusOf));
       const leads = new Set(statuses.flatMap((status) => typeof status === "string" ? [] : status.lead));
-      return leads.size > 1 ? "not all members know the leader yet" : await whyNotAllServing(near);
+      return leads.size > 1 ? RUN.leaderUnknown() : await whyNotAllServing(near);
     }, { timeoutMs: WAIT_TIMEOUT_MS, ...waitOptions });
     await this.refresh();
   }
@@ -135,24 +136,19 @@ export class ClusterOperator {
   /** With an empty disk, a member could vote twice in a term or forget entries that it has acknowledged. */
   refuseIfWiped(name: string): void {
     if (!this.wiped.has(this.cluster.member(name))) return;
-    throw new ClusterError(
-      `${name} has lost its data and must not rejoin under its old ID; remove ${name}, then add a new member`,
-    );
+    throw new ClusterError(RUN.mustNotRejoin(name));
   }
 
   async #refuseIfBypassed(): Promise<void> {
     await this.refresh();
     const names = this.status.unmanaged.join(" ");
     if (names === "") return;
-    throw new ClusterError(
-      `this fault would not hold: traffic to ${names} bypasses the relays, because its peer URL was set by hand; ` +
-        `replace it with "cluster run remove ${names}" and "cluster run add"`,
-    );
+    throw new ClusterError(RUN.wouldBypass(names));
   }
 
   async #change(change: LocalChange, options: CallOptions): Promise<void> {
     this.cluster.requireTemplate("number");
-    if (this.#isChanging) throw new ClusterError("another membership change is in progress");
+    if (this.#isChanging) throw new ClusterError(RUN.changeInProgress());
     this.#isChanging = true;
     try {
       await this.refresh();
@@ -183,7 +179,7 @@ export class ClusterOperator {
       network.layout = layout;
       throw error;
     }
-    await waitFor(`${member.name} to join`, () => {
+    await waitFor(RUN.toJoin(member.name), () => {
       if (cluster.isRunning(member.name)) return whyNotServing(member);
       throw new ClusterError(describeFailures(cluster, [member.process]));
     }, { timeoutMs: WAIT_TIMEOUT_MS, ...options });
@@ -203,11 +199,11 @@ export class ClusterOperator {
     const { cluster } = this;
     if (this.#watch.find(name) === undefined) await this.waitForLeader(options);
     const entry = this.#watch.find(name);
-    if (entry === undefined) throw new ClusterError(`${name} is not in the cluster's member list`);
-    if (kind === "promote" && !entry.isLearner) throw new ClusterError(`${name} is already a voter`);
+    if (entry === undefined) throw new ClusterError(RUN.notListed(name));
+    if (kind === "promote" && !entry.isLearner) throw new ClusterError(RUN.isVoter(name));
     const member = cluster.members.find((one) => one.name === name);
     if (kind === "remove" && cluster.members.every((other) => other === member || other.isLearner)) {
-      throw new ClusterError(`cannot remove ${name}: it is the last voter that this command runs`);
+      throw new ClusterError(RUN.lastVoter(name));
     }
     const wasLeader = this.status.leader === name;
     await removeOrPromote(cluster, kind, { id: entry.id, name }, options);

@@ -1,9 +1,11 @@
 // Runs the processes of a Procfile. Their lines go to one output, each after the process's name in its own
 // colour. Each process can be stopped and started separately. (github.com/mattn/goreman)
 
+import type { Reason } from "#core/base/reason.ts";
 import { setTimeout as sleep } from "node:timers/promises";
 import { LogTail } from "./log_tail.ts";
 import { type ProcessEnd, ProcessGroup } from "./process_group.ts";
+import { RUN } from "./sentences.ts";
 
 export interface ProcessEntry {
   readonly name: string;
@@ -144,18 +146,18 @@ export class ClusterRunner {
   }
 
   /** @returns an error message, or null on success. */
-  setPaused(name: string, isPaused: boolean): string | null {
+  setPaused(name: string, isPaused: boolean): Reason | string | null {
     const running = this.#slots.get(name)?.running;
-    if (running == null) return `${name} does not run`;
+    if (running == null) return RUN.isNotRunning(name);
     return running.setPaused(isPaused) ? null : "Windows cannot pause a process";
   }
 
   /** @returns an error message, or null on success. */
-  start(name: string): string | null {
+  start(name: string): Reason | string | null {
     const slot = this.#slots.get(name);
-    if (slot === undefined) return unknown(name, this.names);
+    if (slot === undefined) return RUN.unknownProcess(name, this.names.join(", "));
     if (this.isClosed) return "the cluster is shutting down";
-    if (slot.running !== null) return `${name} is already running`;
+    if (slot.running !== null) return RUN.isRunning(name);
     const { entry } = slot, port = PORT_FIRST + slot.index * PORT_STEP;
     this.#print(
       slot,
@@ -192,10 +194,10 @@ export class ClusterRunner {
    * Waits for the process to exit.
    * @returns an error message, or null on success.
    */
-  async stop(name: string, signal: "SIGTERM" | "SIGKILL" = "SIGTERM"): Promise<string | null> {
+  async stop(name: string, signal: "SIGTERM" | "SIGKILL" = "SIGTERM"): Promise<Reason | null> {
     const slot = this.#slots.get(name);
-    if (slot === undefined) return unknown(name, this.names);
-    if (slot.running === null) return `${name} does not run`;
+    if (slot === undefined) return RUN.unknownProcess(name, this.names.join(", "));
+    if (slot.running === null) return RUN.isNotRunning(name);
     slot.isStopping = true;
     await slot.running.stop(signal);
     return null;
@@ -227,8 +229,4 @@ export class ClusterRunner {
     const prefix = `${new Date().toTimeString().slice(0, 8)} ${entry.name.padStart(width)} |`;
     write(`${isColoured ? `\x1b[1;${COLOURS[index % COLOURS.length]}m${prefix}\x1b[0m` : prefix} ${line}`);
   }
-}
-
-function unknown(name: string, names: readonly string[]): string {
-  return `unknown proc: ${name}; there are ${names.join(", ")}`;
 }

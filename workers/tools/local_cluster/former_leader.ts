@@ -3,6 +3,7 @@
 
 import type { LocalStatus } from "#core/cluster/local_status.ts";
 import { ClusterError } from "./cluster_error.ts";
+import { RUN } from "./sentences.ts";
 
 interface Operator {
   readonly status: LocalStatus;
@@ -41,5 +42,5 @@ export function withFormerLeader(
   const meant = [...formerLeaders].findLast((name) => broken.includes(name));
   if (meant !== undefined) return words.map((word) => isLeaderWord(word) ? meant : word);
   if (broken.length === 0 || verb === "heal") return words;
-  throw new ClusterError(`no member was taken down as "leader"; write ${verb} ${broken.join(" ")}`);
+  throw new ClusterError(RUN.noFormerLeader(`${verb} ${broken.join(" ")}`));
 }

@@ -2,7 +2,6 @@
 // that the command names, so that restarting that member ends it.
 
 import { setTimeout as pause } from "node:timers/promises";
-import { FLOTILLA } from "#core/base/command_name.ts";
 import { type MemberId, shortId } from "#core/base/ids.ts";
 import {
   type ClusterLinks,
@@ -12,10 +11,11 @@ import {
 } from "#core/cluster/actions/link_changes.ts";
 import { HEALTHY_LINK, type LinkCut } from "#core/cluster/network/links.ts";
 import type { LocalCommand, LocalStatus } from "#core/cluster/local_status.ts";
-import { catchingUpText } from "#core/etcd/catch_up.ts";
+import { catchingUp } from "#core/etcd/story.ts";
 import type { Faults } from "#core/etcd/link_faults.ts";
 import { ctlCommand, joinCommand } from "#core/etcd/usage_hints.ts";
 import type { MemberInfo } from "#core/member/io.ts";
+import type { Reason } from "#core/base/reason.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { isLeaderWord, withFormerLeader } from "./former_leader.ts";
 import { askMember, askWhoLags, findHandMembers, type HandMember } from "./hand_members.ts";
@@ -23,8 +23,9 @@ import { placesToLook } from "./member_places.ts";
 import { NO_DELAY } from "./relay_network.ts";
 import { commandsOf, membersNamed } from "./run_commands.ts";
 import { mayBeUp, sideLines } from "./side_lines.ts";
-import { memberLines } from "./status_text.ts";
+import { jsonLines, leaderLine, memberLines } from "./status_text.ts";
 import { waitFor, type WaitOptions } from "./waiting.ts";
+import { RUN } from "./sentences.ts";
 
 const WAIT_TIMEOUT_MS = 30_000;
 /** A peer dials again within a few seconds of the end of a cut. */
@@ -111,7 +112,7 @@ export class HandCluster {
    * @returns the lines to print.
    * @throws ClusterError
    */
-  async perform(typed: readonly string[], options: WaitOptions): Promise<readonly string[]> {
+  async perform(typed: readonly string[], options: WaitOptions): Promise<readonly Reason[]> {
     const holders = this.#local.filter(({ cuts, delays }) => cuts.length + delays.length > 0);
     const formerLeaders = new Set(holders.map(({ id }) => this.#nameOf(id)));
     if (!VERBS.includes(typed[0]!)) throw this.#refusalOf(typed);
@@ -122,16 +123,15 @@ export class HandCluster {
     if (verb === "heal") await this.#waitForLinks(cuts);
     if (verb === "wait") await this.#waitForCatchUp(options);
     const status = verb === "status" ? { ...this.status, catchingUp: await this.#catchingUp() } : this.status;
-    const { leader } = status;
-    if (words.includes("--json")) return [JSON.stringify(status, null, 2)];
-    if (verb === "wait") return [`The leader is ${leader}.`];
+    if (words.includes("--json")) return jsonLines(status);
+    if (verb === "wait") return [leaderLine(status)];
     const [running, others] = [true, false].map((is) =>
       status.members.filter(({ running }) => running === is)
     );
     return [
       ...memberLines({ ...status, members: running! }),
-      ...others!.map(({ name }) => `${name}  stopped or disconnected`),
-      ...verb === "status" ? [leader === null ? "There is no leader." : `The leader is ${leader}.`] : [],
+      ...others!.map(({ name }) => RUN.row(name, RUN.absent())),
+      ...verb === "status" ? [leaderLine(status)] : [],
       ...verb === "isolate" || verb === "cut" ? sideLines(status) : [],
     ];
   }
@@ -143,7 +143,7 @@ export class HandCluster {
    */
   async act(commands: readonly LocalCommand[]): Promise<void> {
     await this.refresh();
-    if (this.#local.length === 0) throw new ClusterError("no member of this cluster answers on this machine");
+    if (this.#local.length === 0) throw new ClusterError(RUN.noneAnswers());
     const held = new Map(this.#local.map((one) => [this.#nameOf(one.id), this.#namedLinks(one)]));
     const members = this.#members.map(({ id }) => this.#nameOf(id));
     const after = (links: ClusterLinks, action: LinkAction) =>
@@ -166,13 +166,13 @@ export class HandCluster {
       for (const [name, links] of held) held.set(name, after(links, undo));
       if (undo === action) continue;
       const holder = [...ends.filter((end) => end === first), ...ends].find((end) => held.has(end));
-      if (holder === undefined) throw elsewhere(ends);
+      if (holder === undefined) throw new ClusterError(RUN.elsewhere(ends[0]!, ends[1]!));
       held.set(holder, after(held.get(holder)!, action));
     }
     this.#local = await Promise.all(this.#local.map(async (member) => {
       const { id } = member;
       const answer = await askMember(member, this.#faultsOf(held.get(this.#nameOf(id))!));
-      if (answer === null) throw new ClusterError(`${this.#nameOf(id)} did not take the change; try again`);
+      if (answer === null) throw new ClusterError(RUN.notTaken(this.#nameOf(id)));
       return answer;
     }));
     this.#changeCount += 1;
@@ -182,9 +182,8 @@ export class HandCluster {
   #refusalOf([verb = "", ...names]: readonly string[]): ClusterError {
     const { status } = this,
       voters = status.members.filter(({ running, isLearner }) => running && !isLearner);
-    const lead = `"${verb}" needs a cluster from ${FLOTILLA} cluster start.`;
     if (verb === "add" && voters.length > 0) {
-      return new ClusterError(`${lead} To add a member here, run:\n  ${joinCommand(voters[0]!.clientUrl)}`);
+      return new ClusterError(RUN.changeByHand(verb, `\n  ${joinCommand(voters[0]!.clientUrl)}`));
     }
     if (verb !== "remove" && verb !== "promote") return notForHandMembers(verb);
     const named = names.flatMap((name) => membersNamed(status, name));
@@ -193,7 +192,7 @@ export class HandCluster {
     const ids = this.#members.filter(({ id }) => named.some(({ name }) => name === this.#nameOf(id)))
       .map(({ id }) => shortId(id));
     const commands = (ids.length > 0 ? ids : ["ID"]).map((id) => `\n  ${ctl} member ${verb} ${id}`);
-    return new ClusterError(`${lead} To ${verb} a member here, run:${commands.join("")}`);
+    return new ClusterError(RUN.changeByHand(verb, commands.join("")));
   }
 
   /** A member on another machine counts as running only once it has connected again. */
@@ -213,24 +212,24 @@ export class HandCluster {
   }
 
   async #waitForLeader(options: WaitOptions): Promise<void> {
-    await waitFor("a leader", async () => {
+    await waitFor(RUN.aLeader(), async () => {
       await this.refresh();
       const { leader, members, cuts } = this.status;
-      if (leader === null) return "none is elected";
+      if (leader === null) return RUN.noneElected();
       // A leader that has just lost its quorum does not know it yet.
       const voters = members.filter(({ isLearner }) => !isLearner);
       const isCutOff = (name: string) => cuts.some(({ from, to }) => from === leader && to === name);
       const isRemote = !this.#local.some(({ id }) => this.#nameOf(id) === leader);
       const near = voters.filter(({ name, running }) => (running || isRemote) && !isCutOff(name));
       const isUp = members.some(({ name, running }) => name === leader && running);
-      return isUp && near.length > voters.length / 2 ? null : `${leader} cannot reach a quorum`;
+      return isUp && near.length > voters.length / 2 ? null : RUN.lacksQuorum(leader);
     }, { timeoutMs: WAIT_TIMEOUT_MS, ...options });
   }
 
   async #waitForCatchUp(options: WaitOptions): Promise<void> {
-    await waitFor("the members", async () => {
+    await waitFor(RUN.theMembers(), async () => {
       const [lag] = await this.#catchingUp() ?? [];
-      return lag === undefined ? null : `${lag.member} is ${catchingUpText(lag)}`;
+      return lag === undefined ? null : RUN.lags(lag.member, catchingUp(lag));
     }, { timeoutMs: WAIT_TIMEOUT_MS, ...options });
   }
 
@@ -285,15 +284,6 @@ function undoOf(action: LinkAction): LinkAction {
   return action.kind === "link" && action.settings.delayMsMin ? { ...action, settings: {} } : action;
 }
 
-function elsewhere(ends: readonly string[]): ClusterError {
-  return new ClusterError(
-    `neither ${ends.join(" nor ")} answers on this machine; run this command on the machine of ${ends[0]}`,
-  );
-}
-
 function notForHandMembers(verb: string): ClusterError {
-  return new ClusterError(
-    `"${verb}" needs a cluster from ${FLOTILLA} cluster start. These members run in terminals of their own, ` +
-      `where Ctrl-C stops them; they take ${VERBS.join(", ")}`,
-  );
+  return new ClusterError(RUN.notByHand(verb, VERBS.join(", ")));
 }

@@ -4,12 +4,14 @@ import { FLOTILLA } from "#core/base/command_name.ts";
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
 import type { Placement } from "#core/cluster/sites/placement.ts";
 import { parsePlacement, printPlacement } from "#core/cluster/sites/placement_text.ts";
+import type { Language } from "#core/base/language.ts";
+import type { Reason } from "#core/base/reason.ts";
 import { pathOf } from "../../command/project.js";
 import type { Login } from "../../deno/client/api_client.ts";
 import { exists } from "../../deno/disk/files.ts";
 import { helpOf } from "../../command/flags/flags.js";
-import { type ArgumentsOf, defineCommand, expect, runTool, UsageError } from "../cli/tool.ts";
-import { ApiCluster, notFoundError, TAKES_NO_FAULTS } from "./api_cluster.ts";
+import { type ArgumentsOf, defineCommand, expect, LANG_FLAG, runTool, UsageError } from "../cli/tool.ts";
+import { ApiCluster, notFoundError } from "./api_cluster.ts";
 import { askRunner, CONTROL_PORT, isListening } from "./cluster_control.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { ClusterOperator } from "./cluster_operator.ts";
@@ -23,6 +25,9 @@ import { runCluster } from "./start.ts";
 import { dataLocation, quorumNote } from "./startup.ts";
 import { viewCluster } from "./view.ts";
 import type { WaitOptions } from "./waiting.ts";
+import { RUN } from "./sentences.ts";
+import { phraseIn } from "./sentences_zh.ts";
+import { languageAt } from "../../deno/process/language.ts";
 
 const CLUSTER = defineCommand({
   name: `${FLOTILLA} cluster`,
@@ -78,6 +83,11 @@ own, and those behind a login or client certificates, take only status.`,
       help: "start: print the members' logs on a terminal too, instead of one line for each event",
     },
     json: { help: "start, run status, run wait: print the members, the leader and the faults as JSON" },
+    lang: {
+      choices: LANG_FLAG.lang.choices,
+      ignores: LANG_FLAG.lang.ignores,
+      help: "run, view: language of the output; at a terminal, the locale sets it",
+    },
     learner: { help: "run add: add a learner" },
     user: {
       value: "NAME:PASSWORD",
@@ -106,6 +116,11 @@ async function main({ flags, operands, program }: ArgumentsOf<typeof CLUSTER>): 
   expect(!flags.learner || (verb === "run" && rest[0] === "add"), "--learner applies only to run add");
   expect(flags.user === null || verb === "run", "--user applies only to run");
   expect(!isForEtcd || verb === "start" || verb === "exec", "only start and exec take etcd's flags");
+  const isTranslated = verb === "run" || verb === "view";
+  expect(flags.lang === null || isTranslated, "--lang applies only to run and view");
+  // A script may read either stream.
+  const isAllOnTerminal = isTranslated && Deno.stderr.isTerminal();
+  const language = flags.lang ?? (isAllOnTerminal ? languageAt(Deno.stdout) : "en");
   try {
     switch (verb) {
       case "check":
@@ -119,15 +134,15 @@ async function main({ flags, operands, program }: ArgumentsOf<typeof CLUSTER>): 
         return await exec(flags, passed.slice(0, Math.max(0, end)), passed.slice(end + 1));
       }
       case "view":
-        return await viewCluster(rest, !flags["no-open"]);
+        return await viewCluster(rest, { opensPage: !flags["no-open"], language });
       case "run":
-        return await run(flags, port, rest);
+        return await run(flags, { port, language }, rest);
       default:
         throw new UsageError(`unknown command "${verb}"`);
     }
   } catch (error) {
     if (!(error instanceof ClusterError)) throw error;
-    console.error(`error: ${error.message}`);
+    console.error(phraseIn(language)(RUN.error(error.reason)));
     return 1;
   }
 }
@@ -217,10 +232,14 @@ function exec(flags: Flags, etcdFlags: readonly string[], command: readonly stri
   return execWithCluster(command, placementOf(flags), options);
 }
 
-async function run(flags: Flags, port: number, words: readonly string[]): Promise<number> {
+async function run(
+  flags: Flags,
+  { port, language }: { port: number; language: Language },
+  words: readonly string[],
+): Promise<number> {
   const [verb] = words;
   if (verb === undefined) {
-    throw new ClusterError("run needs a command, such as status or fail infra1; --help lists them");
+    throw new ClusterError(RUN.needsVerb());
   }
   expect(
     !flags.json || verb === "status" || verb === "wait",
@@ -233,11 +252,13 @@ async function run(flags: Flags, port: number, words: readonly string[]): Promis
   const [, name, password = Deno.env.get("ETCDCTL_PASSWORD") ?? ""] =
     /^([^:]+)(?::(.*))?$/s.exec(user ?? "") ?? [];
   const login = name === undefined ? undefined : { name, password };
-  const request = [...words, ...switches], options = { login, onWait: console.error };
+  const request = [...words, ...switches], options = { login, language, onWait: console.error };
   const isRunnerMeant = flags.p !== null || Deno.env.has("GOREMAN_RPC_PORT") || !VERBS.includes(verb) ||
     await isListening(port);
   const byHand = isRunnerMeant ? null : await askHandMembers(request, options);
-  for (const line of byHand ?? await askRunner(port, request, options)) console.log(line);
+  for (const line of byHand?.map(phraseIn(language)) ?? await askRunner(port, request, options)) {
+    console.log(line);
+  }
   return 0;
 }
 
@@ -245,7 +266,7 @@ async function run(flags: Flags, port: number, words: readonly string[]): Promis
 async function askHandMembers(
   request: readonly string[],
   options: WaitOptions & { readonly login: Login | undefined },
-): Promise<readonly string[] | null> {
+): Promise<readonly Reason[] | null> {
   const isStatus = request[0] === "status";
   const cluster = await HandCluster.find().catch((error) => {
     if (!(isStatus && error instanceof ClusterError)) throw error;
@@ -257,7 +278,7 @@ async function askHandMembers(
     if (isStatus) throw notFoundError();
     return null;
   }
-  if (!isStatus) throw new ClusterError(TAKES_NO_FAULTS);
+  if (!isStatus) throw new ClusterError(RUN.takesNoFaults());
   return await others.statusLines(request.includes("--json"));
 }
 

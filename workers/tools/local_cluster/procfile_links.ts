@@ -2,11 +2,12 @@
 // themselves, like those that were started by hand.
 
 import type { LocalCommand, LocalStatus } from "#core/cluster/local_status.ts";
-import { TAKES_NO_FAULTS } from "./api_cluster.ts";
+import type { Reason } from "#core/base/reason.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { HandCluster } from "./hand_cluster.ts";
 import type { LocalCluster } from "./local_cluster.ts";
 import type { WaitOptions } from "./waiting.ts";
+import { RUN } from "./sentences.ts";
 
 export const LINK_VERBS = ["isolate", "cut", "delay", "heal"];
 
@@ -54,7 +55,7 @@ export class ProcfileLinks {
    * One of `LINK_VERBS`, whose operands may name processes.
    * @throws ClusterError
    */
-  async perform(words: readonly string[], options: WaitOptions): Promise<readonly string[]> {
+  async perform(words: readonly string[], options: WaitOptions): Promise<readonly Reason[]> {
     const nameOf = (word: string) =>
       this.#cluster.members.find(({ process }) => process === word)?.name ?? word;
     await this.#find();
@@ -67,7 +68,7 @@ export class ProcfileLinks {
     await this.#members.refresh();
     if (this.#members.isFound) return;
     const isAnyRunning = this.#cluster.awake.length > 0;
-    throw new ClusterError(isAnyRunning ? TAKES_NO_FAULTS : "no member of this Procfile is running");
+    throw new ClusterError(isAnyRunning ? RUN.takesNoFaults() : RUN.noneRunning());
   }
 
   #copyLinks(): void {

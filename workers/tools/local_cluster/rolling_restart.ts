@@ -1,11 +1,13 @@
 // `cluster run restart A B` stops B only once A has caught up, so that the cluster keeps its quorum.
 
-import { catchingUpText } from "#core/etcd/catch_up.ts";
+import { catchingUp } from "#core/etcd/story.ts";
+import type { Reason } from "#core/base/reason.ts";
 import { findLagging } from "../../deno/diagnosis/lagging.ts";
 import { ClusterError, type LocalCluster, type LocalMember } from "./local_cluster.ts";
 import { positionOf, whyNotServing } from "./probes.ts";
 import { quorumNote } from "./startup.ts";
 import { waitFor, type WaitOptions } from "./waiting.ts";
+import { RUN } from "./sentences.ts";
 
 const CATCH_UP_TIMEOUT_MS = 30_000;
 
@@ -19,29 +21,29 @@ export async function waitForTurn(
   if (!cluster.awake.some((member) => member.process === process)) return;
   for (const member of cluster.members.filter((one) => restarted.includes(one.process))) {
     try {
-      await waitFor(`${member.name} to catch up`, () => whyBehind(cluster, member), {
+      await waitFor(RUN.toCatchUp(member.name), () => whyBehind(cluster, member), {
         timeoutMs: CATCH_UP_TIMEOUT_MS,
         ...options,
       });
     } catch (error) {
       if (!(error instanceof ClusterError)) throw error;
       if (await cluster.leader() === null) return;
-      throw new ClusterError(`${process} was not restarted: ${error.message}`);
+      throw new ClusterError(RUN.notRestarted(process, error.reason));
     }
   }
 }
 
 /** Null once the member has caught up, or if it cannot: without a quorum, or cut off from the leader. */
-async function whyBehind(cluster: LocalCluster, member: LocalMember): Promise<string | null> {
+async function whyBehind(cluster: LocalCluster, member: LocalMember): Promise<Reason | string | null> {
   const near = cluster.awake.filter(({ name }) => cluster.network.areConnected(name, member.name));
   if (quorumNote({ members: cluster.members, awake: near }) !== "") return null;
-  if (!cluster.isRunning(member.name)) throw new ClusterError(`${member.name} has exited`);
+  if (!cluster.isRunning(member.name)) throw new ClusterError(RUN.hasExited(member.name));
   const leader = await cluster.leader();
-  if (leader === null) return "there is no leader";
+  if (leader === null) return RUN.lacksLeader();
   if (!near.includes(leader)) return null;
   const lagging = await findLagging([leader, member], positionOf);
   const lag = lagging.find((one) => one.member === member);
-  if (lag !== undefined && lag.applied !== null) return `it is ${catchingUpText(lag)}`;
+  if (lag !== undefined && lag.applied !== null) return RUN.itLags(catchingUp(lag));
   // It may tell no position because it is still starting, or because it is a proxy in a Procfile.
   return await whyNotServing(member);
 }

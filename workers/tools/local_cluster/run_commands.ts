@@ -5,7 +5,8 @@ import type { OperatorAction } from "#core/cluster/actions/actions.ts";
 import type { LocalCommand, LocalStatus } from "#core/cluster/local_status.ts";
 import { durationMs } from "#core/etcd/flags/duration.ts";
 import { DELAY_MS_MAX } from "#core/etcd/link_faults.ts";
-import { ClusterError, notManaged } from "./cluster_error.ts";
+import { ClusterError } from "./cluster_error.ts";
+import { RUN } from "./sentences.ts";
 
 /** With their arguments. */
 export const COMMAND_USAGES = {
@@ -33,10 +34,7 @@ export function commandsOf(
 ): readonly LocalCommand[] {
   const usage = COMMAND_USAGES[verb as keyof typeof COMMAND_USAGES];
   const expect = (isValid: boolean) => {
-    if (isValid) return;
-    throw new ClusterError(
-      `write ${verb} ${usage}${verb === "add" ? "" : ", where WHAT is a site, a member or leader"}`,
-    );
+    if (!isValid) throw new ClusterError(RUN.usage(verb!, usage));
   };
   expect(usage !== "WHAT…" || words.length > 0);
   const named = (
@@ -44,7 +42,7 @@ export function commandsOf(
   ) => [...new Set(names.flatMap((name) => membersNamed(status, name)))];
   const pairs = (near: readonly Member[], far: readonly Member[]) => {
     const all = near.flatMap((a) => far.filter((b) => b !== a).map((b) => ({ a: idOf(a), b: idOf(b) })));
-    if (all.length === 0) throw new ClusterError("there is no link between these members");
+    if (all.length === 0) throw new ClusterError(RUN.noLink());
     return all;
   };
   const between = () => pairs(named(words[0]!), named(words[1]!));
@@ -109,13 +107,13 @@ export function membersNamed(status: LocalStatus, word: string): readonly Member
   );
   if (found.length > 0) return found;
   const unmanaged = unmanagedNamed(status, word);
-  if (unmanaged !== undefined) throw notManaged(unmanaged);
+  if (unmanaged !== undefined) throw new ClusterError(RUN.notManaged(unmanaged));
   if (word.toLowerCase() === "leader") {
-    if (leader === null) throw new ClusterError("there is no leader");
+    if (leader === null) throw new ClusterError(RUN.lacksLeader());
     return members.filter(({ name }) => name === leader);
   }
   const known = new Set([...members.map(({ site }) => site), ...members.map(({ name }) => name)]);
-  throw new ClusterError(`there is no site or member "${word}"; there are ${[...known].join(", ")}`);
+  throw new ClusterError(RUN.unknownMember(word, [...known].join(", ")));
 }
 
 function unmanagedNamed({ unmanaged, leader }: LocalStatus, word: string): string | undefined {
@@ -127,9 +125,7 @@ function unmanagedNamed({ unmanaged, leader }: LocalStatus, word: string): strin
 function siteNamed({ layout }: LocalStatus, word: string): string {
   const site = layout.sites.find(({ name }) => name.toLowerCase() === word.toLowerCase());
   if (site === undefined && /^((infra|etcd)\d+|leader|learner)$/i.test(word)) {
-    throw new ClusterError(
-      `"${word}" is not a site; write add ${COMMAND_USAGES.add}, which names the member itself`,
-    );
+    throw new ClusterError(RUN.notASite(word, COMMAND_USAGES.add));
   }
   return site?.name ?? word;
 }
@@ -138,7 +134,7 @@ function siteNamed({ layout }: LocalStatus, word: string): string {
 function readDelayMs(word: string): number {
   const ms = /^\d+$/.test(word) ? Number(word) : durationMs(word.toLowerCase());
   if (ms === null || ms < 0 || ms > DELAY_MS_MAX) {
-    throw new ClusterError(`"${word}" is not a delay of 0 to ${DELAY_MS_MAX / 1000} s; write it as 100ms`);
+    throw new ClusterError(RUN.notADelay(word, DELAY_MS_MAX / 1000));
   }
   return ms;
 }

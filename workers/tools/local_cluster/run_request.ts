@@ -1,5 +1,6 @@
 // Carries out one request of `cluster run`: goreman's commands for processes, and ours for members.
 
+import { type Reason, verbatim } from "#core/base/reason.ts";
 import { ClusterError } from "./cluster_error.ts";
 import type { ClusterOperator } from "./cluster_operator.ts";
 import { isLeaderWord, rememberLeader, withFormerLeader } from "./former_leader.ts";
@@ -8,8 +9,10 @@ import { LINK_VERBS } from "./procfile_links.ts";
 import { waitForTurn } from "./rolling_restart.ts";
 import { COMMAND_USAGES, commandsOf, membersNamed } from "./run_commands.ts";
 import { sideLines } from "./side_lines.ts";
-import { memberLines, statusLines } from "./status_text.ts";
-import { withNotices } from "../../deno/process/notices.ts";
+import { jsonLines, memberLines, statusLines } from "./status_text.ts";
+import { whileWaiting } from "../../deno/process/notices.ts";
+import { RUN } from "./sentences.ts";
+import { sayWaiting } from "./waiting.ts";
 
 export const VERBS = [
   "start",
@@ -31,7 +34,7 @@ export async function perform(
   operator: ClusterOperator,
   words: readonly string[],
   options: CallOptions,
-): Promise<readonly string[]> {
+): Promise<readonly Reason[]> {
   const { procfileLinks, cluster: { runner } } = operator;
   if (procfileLinks !== null && LINK_VERBS.includes(words[0]!)) {
     return await procfileLinks.perform(words, options).finally(operator.onChange);
@@ -39,19 +42,21 @@ export async function perform(
   const [verb = "", ...names] = withFormerLeader(operator, words);
   switch (verb) {
     case "list":
-      return runner.names;
+      return runner.names.map(verbatim);
     case "status":
     case "wait": {
       await (verb === "wait" ? operator.waitForLeader(options) : operator.refresh());
       const status = verb === "wait" ? operator.status : await operator.statusWithProgress();
-      if (names.includes("--json")) return [JSON.stringify(status, null, 2)];
-      if (verb === "wait") return [`The leader is ${status.leader ?? "changing again"}.`];
+      if (names.includes("--json")) return jsonLines(status);
+      if (verb === "wait") {
+        return [status.leader === null ? RUN.leaderChanges() : RUN.leaderIs(status.leader)];
+      }
       if (status.hasRelays) return statusLines(status);
-      return runner.names.map((name) => `${runner.isRunning(name) ? "*" : " "}${name}`);
+      return runner.names.map((name) => verbatim(`${runner.isRunning(name) ? "*" : " "}${name}`));
     }
     case "stop-all":
     case "restart-all": {
-      await withNotices(runner.stopAll(), () => "the processes to stop", options);
+      await whileWaiting(runner.stopAll(), () => sayWaiting(RUN.allToStop(), options));
       const wiped = operator.status.wiped.map((name) => operator.cluster.member(name).process);
       const again = verb === "stop-all" ? [] : runner.names.filter((name) => !wiped.includes(name));
       for (const name of again) operator.cluster.startProcess(name);
@@ -64,7 +69,7 @@ export async function perform(
     const { status } = operator;
     return [...memberLines(status), ...(verb === "isolate" || verb === "cut" ? sideLines(status) : [])];
   }
-  if (names.length === 0) throw new ClusterError(`${verb} needs the name of a member or a process`);
+  if (names.length === 0) throw new ClusterError(RUN.needsName(verb));
   const processes = names.flatMap((name) => processesNamed(operator, name, verb));
   for (const [index, process] of processes.entries()) {
     if (verb === "restart") {
@@ -105,7 +110,7 @@ function processesNamed(
     return members.filter(({ running }) => isAffected(running)).map(({ process }) => process);
   } catch (error) {
     if (status.hasRelays) throw error;
-    throw new ClusterError(`unknown proc: ${word}; there are ${runner.names.join(", ")}`);
+    throw new ClusterError(RUN.unknownProcess(word, runner.names.join(", ")));
   }
 }
 
@@ -117,7 +122,10 @@ async function control(
 ): Promise<void> {
   const { cluster } = operator;
   if (verb === "stop" || (verb === "restart" && cluster.runner.isRunning(process))) {
-    const problem = await withNotices(cluster.runner.stop(process), () => `${process} to stop`, options);
+    const problem = await whileWaiting(
+      cluster.runner.stop(process),
+      () => sayWaiting(RUN.toStop(process), options),
+    );
     if (problem !== null) throw new ClusterError(problem);
   }
   if (verb === "stop") return;

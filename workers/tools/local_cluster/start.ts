@@ -143,7 +143,7 @@ function summary(
     ...status.wiped.map((name) =>
       `${name} has lost its data and stays down. Replace it: ${runCommand} remove ${name}, then add.`
     ),
-    ...unmanagedLines(status),
+    ...unmanagedLines(status).map(({ text }) => text),
   ];
   return [
     "\nThe cluster is ready. Ctrl-C stops it.\n",

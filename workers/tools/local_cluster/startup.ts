@@ -1,5 +1,7 @@
 // Brings a local cluster up: first its founders and the members with data, then new learners one by one.
 
+import type { Reason } from "#core/base/reason.ts";
+import { majorityOf } from "#core/member/raft/quorum.ts";
 import { exists } from "../../deno/disk/files.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { describeForeign, findForeign } from "./foreign_data.ts";
@@ -8,6 +10,7 @@ import type { LocalMember } from "./members.ts";
 import { addToMembership } from "./membership_calls.ts";
 import { whyNotAllServing } from "./probes.ts";
 import { waitFor, type WaitOptions } from "./waiting.ts";
+import { RUN } from "./sentences.ts";
 
 /** What users can do about common last lines of etcd's and Flotilla's logs. */
 const REMEDIES: readonly [RegExp, (data: string) => string][] = [
@@ -82,10 +85,17 @@ export function dataLocation({ template }: LocalCluster): string {
 }
 
 /** An addition to a message; empty if enough voters run. */
-export function quorumNote({ members, awake }: Pick<LocalCluster, "members" | "awake">): string {
+export function quorumNote(cluster: Pick<LocalCluster, "members" | "awake">): string {
+  const { up, all, quorum } = votersOf(cluster);
+  return up >= quorum ? "" : ` (${up} of ${all} voters running; a quorum is ${quorum})`;
+}
+
+export function whyNoneIsElected(cluster: LocalCluster): Reason {
+  const { up, all, quorum } = votersOf(cluster);
+  return up >= quorum ? RUN.noneElected() : RUN.tooFewRun(up, all, quorum);
+}
+
+function votersOf({ members, awake }: Pick<LocalCluster, "members" | "awake">) {
   const count = (list: readonly LocalMember[]) => list.filter(({ isLearner }) => !isLearner).length;
-  const quorum = Math.floor(count(members) / 2) + 1;
-  return count(awake) >= quorum
-    ? ""
-    : ` (${count(awake)} of ${count(members)} voters running; a quorum is ${quorum})`;
+  return { up: count(awake), all: count(members), quorum: majorityOf(count(members)) };
 }

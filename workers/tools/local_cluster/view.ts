@@ -2,6 +2,8 @@
 
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
 import { readClientUrls } from "#core/etcd/join/shorthand.ts";
+import { FLOTILLA } from "#core/base/command_name.ts";
+import type { Language } from "#core/base/language.ts";
 import { openBrowser } from "../../command/site/open_browser.js";
 import { onSignal } from "../../deno/process/signals.ts";
 import { servePage } from "../cli/page_server.ts";
@@ -10,20 +12,30 @@ import { ClusterError } from "./cluster_error.ts";
 import { HandCluster } from "./hand_cluster.ts";
 import { PageControl, type Shown } from "./page_control.ts";
 import { END_SIGNALS } from "./start.ts";
+import { RUN } from "./sentences.ts";
+import { phraseIn } from "./sentences_zh.ts";
 
 /** @returns the exit code, after Ctrl-C. */
-export async function viewCluster(addresses: readonly string[], opensPage: boolean): Promise<number> {
+export async function viewCluster(
+  addresses: readonly string[],
+  { opensPage, language }: { readonly opensPage: boolean; readonly language: Language },
+): Promise<number> {
   const endpoints = readClientUrls(addresses.join() || "localhost")?.slice(0, MEMBER_COUNT_MAX);
   if (endpoints === undefined) throw new UsageError("view takes client addresses, such as localhost:2379");
   const served = await servePage("");
   // The server has said why it could not start.
   if (!URL.canParse(served.url)) return 1;
-  const page = new PageControl(viewOf(endpoints), () => Promise.resolve(served));
-  console.log(`Live view: ${page.url}\nCtrl-C closes it. The members keep running.`);
+  const shown = viewOf(endpoints), phrase = phraseIn(language);
+  const page = new PageControl(shown, () => Promise.resolve(served));
+  console.log(phrase(RUN.liveView(page.url)));
   if (opensPage) openBrowser(page.url);
   await new Promise((resolve) => onSignal(END_SIGNALS, resolve));
   await page.close();
   served.close();
+  const { cuts, delays } = shown.status;
+  if (cuts.length + delays.length > 0) {
+    console.log(`\n${phrase(RUN.faultsRemain())}\n  ${FLOTILLA} cluster run heal`);
+  }
   return 0;
 }
 
