@@ -14,9 +14,6 @@ export interface ClusterTiming {
   readonly lossPerMille: number;
 }
 
-/** The settings that are left out stay as they are. */
-export type TimingChange = Partial<ClusterTiming>;
-
 /** The timing that a cluster begins with. */
 export function plannedTiming(plan: Pick<ClusterPlan, "profile" | "limits" | "broken">): ClusterTiming {
   const link = { ...linkDelaysOf(plan), lossPerMille: plan.limits?.lossPerMille ?? 0 };
@@ -40,7 +37,7 @@ export function clusterTimingOf(
 }
 
 /** The members' timers after a change. */
-export function timersAfter(planned: Timing, change: TimingChange = {}): Timing {
+export function timersAfter(planned: Timing, change: Partial<ClusterTiming> = {}): Timing {
   if (change.heartbeatTicks === undefined && change.electionTicks === undefined) return planned;
   const usualMax = planned.electionTicksMax ?? 2 * planned.electionTicks - 1;
   const [electionTicks, electionTicksMax] = change.electionTicks ?? [planned.electionTicks, usualMax];
@@ -52,4 +49,15 @@ export function timersAfter(planned: Timing, change: TimingChange = {}): Timing 
     // As in etcd, a request waits for a fixed time and two election timeouts.
     requestTimeoutTicks: planned.requestTimeoutTicks + 2 * Math.max(0, electionTicks - planned.electionTicks),
   };
+}
+
+/** The part of a change that differs from this timing; undefined if none does. */
+export function differenceFrom(
+  timing: ClusterTiming,
+  change: Partial<ClusterTiming>,
+): Partial<ClusterTiming> | undefined {
+  const differing = Object.entries(change).filter(([name, value]) =>
+    String(value) !== String(timing[name as keyof ClusterTiming])
+  );
+  return differing.length === 0 ? undefined : Object.fromEntries(differing);
 }

@@ -59,13 +59,13 @@ export class AccountBuilder {
   }
 
   take(one: ClusterEvent): void {
-    const { number, atMs, member, event, cause, isScripted, unnumbered = [] } = one;
+    const { atMs, member, event, cause, isScripted, unnumbered = [] } = one;
     if (event.kind === "operator" && event.verb.endsWith("Clock")) return;
     this.passTo(atMs);
     this.#ledger.nowMs = atMs;
     this.#ledger.pressId = undefined;
     this.#ledger.isScripted = isScripted ?? false;
-    if (this.#ledger.current === 0) this.#start(event, number);
+    if (this.#ledger.current === 0) this.#start(one);
     this.#faults.advance();
     this.#requests.advance();
     for (const earlier of unnumbered) {
@@ -78,13 +78,10 @@ export class AccountBuilder {
     else if (!event.isAnnounced) this.#takeAction(event);
   }
 
-  #start(first: ClusterEvent["event"], number: number): void {
-    const hasOrigin = this.#cluster.members.size > 0;
-    // A member's first event reports the configuration on its disk.
-    const isPartial = hasOrigin || (first.kind !== "config" && (number > 1 || first.kind === "operator"));
-    this.#cluster.isComplete = hasOrigin || !isPartial;
-    this.#ledger.begin({ kind: "start", from: isPartial ? "midway" : "nothing" });
-    if (!isPartial) this.#elections.open();
+  #start(first: ClusterEvent): void {
+    const from = this.#cluster.begin(first);
+    this.#ledger.begin({ kind: "start", from });
+    if (from === "nothing") this.#elections.open();
   }
 
   #takeAction(event: OperatorEvent): void {

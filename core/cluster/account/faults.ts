@@ -1,4 +1,4 @@
-// The headings for faults and repairs, and the line that says why one causes no election.
+// The headings for faults and repairs, and the line that says what one means for the leader.
 
 import type { MemberId } from "../../base/ids.ts";
 import { sidesAmong } from "../network/links.ts";
@@ -7,6 +7,8 @@ import { namesAndAmounts } from "../sentences/action_amounts.ts";
 import type { KnownCluster } from "./known_cluster.ts";
 import type { Ledger, LineRef } from "./ledger.ts";
 import type { Heading, Outcome } from "./lines.ts";
+import { canCommit, contactsOf, hasVote, memberIn, reachesQuorum } from "../facts/cluster_facts.ts";
+import { campaignersIn, hasSteadyHeartbeats, keepsLeading } from "../facts/outlook.ts";
 
 /** What a page that polls a real cluster can notice. */
 const OBSERVATIONS = [
@@ -163,27 +165,32 @@ export class Faults {
     return sidesAmong(present.map(([id]) => id), cuts);
   }
 
-  /** Null if an election can follow, which then explains itself. */
+  /** Null if an election must follow, which then explains itself. */
   #verdict(): Outcome | null {
     const cluster = this.#cluster;
     const { config, leader, plan } = cluster;
     const isPlain = cluster.isComplete && !cluster.isForced && !plan.broken && !plan.learner && !plan.literal;
     if (config === null || !isPlain) return null;
-    const [best] = config.voters.map((member) => ({ member, tally: cluster.contactsOf(member, config) }))
-      .map((one) => ({ ...one, isUp: cluster.obstacle(one.member, one.member) === null }))
-      .sort((a, b) => Number(b.isUp) - Number(a.isUp) || b.tally.count - a.tally.count);
-    if (best?.tally.needed == null) return null;
-    if (best.tally.count < best.tally.needed) {
-      return { kind: "noQuorum", member: best.isUp ? best.member : null, tally: best.tally };
+    if (config.votersOutgoing.length > 0) return null;
+    const { facts } = cluster;
+    if (!config.voters.some((voter) => reachesQuorum(facts, voter))) {
+      const contactCount = (id: MemberId) =>
+        contactsOf(facts, id).filter((one) => hasVote(facts, one)).length;
+      const best = config.voters.toSorted((a, b) => contactCount(b) - contactCount(a))[0]!;
+      return {
+        kind: "noQuorum",
+        member: contactCount(best) > 0 ? best : null,
+        tally: cluster.contactsOf(best, config),
+      };
     }
     if (leader === null) return null;
     const tally = cluster.contactsOf(leader, config);
-    const { term } = cluster.members.get(leader)!;
-    const reached = config.voters.filter((voter) => cluster.obstacle(leader, voter) === null);
-    if (reached.some((voter) => cluster.members.get(voter)!.term > term)) return null;
-    if (tally.count >= best.tally.needed) return { kind: "stillLeads", member: leader, tally };
-    const reachesAll = config.voters.every((voter) => cluster.obstacle(leader, voter) !== "cut");
-    return plan.rules !== "etcd" && reachesAll ? { kind: "heldOff", member: leader, tally } : null;
+    if (canCommit(facts, leader)) {
+      return { kind: "stillLeads", member: leader, tally, mayBeReplaced: !keepsLeading(facts, leader) };
+    }
+    const isHeldOff = !reachesQuorum(facts, leader) && campaignersIn(facts).length === 0 &&
+      hasSteadyHeartbeats(facts, memberIn(facts, leader)!);
+    return isHeldOff ? { kind: "heldOff", member: leader, tally } : null;
   }
 }
 

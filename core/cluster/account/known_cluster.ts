@@ -8,10 +8,11 @@ import type { ClusterAction } from "../actions/actions.ts";
 import type { ClusterFrame } from "../frame/frame.ts";
 import { nameAt } from "../identity.ts";
 import { type ClusterLinks, HEALTHY_LINKS, isLinkAction, linksAfter } from "../actions/link_changes.ts";
-import { isCut } from "../network/links.ts";
 import { type ClusterPlan, linkDelaysOf, timingOfPlan } from "../plan.ts";
 import { type ClusterTiming, plannedTiming } from "../timing.ts";
 import { counts, type Obstacle, type Overtaking, type Part, type Tally } from "./lines.ts";
+import { type ClusterFacts, isOpen, leadersIn, plannedFacts, votersIn } from "../facts/cluster_facts.ts";
+import type { ClusterEvent } from "../events.ts";
 
 /** The state before the first event of a recording that begins in the middle of a run. */
 export type Origin = Pick<
@@ -49,30 +50,52 @@ export class KnownCluster {
 
   /** The length of a tick at each member whose clock was changed. */
   readonly #ticksMs = new Map<MemberId, number>();
+  readonly #fullDisks = new Set<MemberId>();
   readonly #wiped = new Set<MemberId>();
   /** Told to start. A start is finished once the member has reported it. */
   readonly #starting = new Set<MemberId>();
 
   constructor(plan: ClusterPlan, origin: Origin | null) {
     this.plan = plan;
-    this.timing = { ...plannedTiming(plan), ...origin?.timing };
+    this.timing = origin?.timing ?? plannedTiming(plan);
     this.isForced = origin?.forced !== undefined || origin?.hasLostDisk === true;
     this.isSafe = plan.broken === undefined && plan.learner === undefined && !this.isForced;
     if (origin === null) return;
     this.links = { cuts: origin.cuts, troubles: origin.troubles ?? [] };
-    for (const { id, state, view, tickEveryMs } of origin.members) {
+    for (const { id, state, view, tickEveryMs, disk } of origin.members) {
+      if (disk?.full) this.#fullDisks.add(id);
       if (tickEveryMs !== undefined) this.#ticksMs.set(id, tickEveryMs);
       const isAlive = state === "running" || state === "paused";
       const role = !isAlive || view === null || view.role === "learner" ? "follower" : view.role;
       this.members.set(id, { role, term: view?.term ?? 0, state: isAlive ? state : "down" });
     }
-    this.config = origin.members.find(({ id }) => id === this.leader)?.view?.config ?? null;
+    const { leader } = this;
+    this.config = origin.members.find(({ id }) => id === leader)?.view?.config ?? null;
+  }
+
+  get facts(): ClusterFacts {
+    const { config, plan, timing } = this;
+    // In a partial recording, a voter without events may well be running.
+    const unheard = this.isComplete || config === null ? [] : votersIn(config);
+    const members = [...new Set([...this.members.keys(), ...unheard])].map((id) => {
+      const { state = "running", role, term } = this.members.get(id) ?? {};
+      const faults = { hasFullDisk: this.#fullDisks.has(id), tickMs: this.#ticksMs.get(id) };
+      return { id, isUp: state === "running", leads: role === "leader", term, ...faults };
+    });
+    return { ...this.links, members, config: config ?? undefined, timing, ...plannedFacts(plan) };
   }
 
   /** The running leader of the newest term that has one. */
   get leader(): MemberId | null {
-    return [...this.members].filter(([, { role, state }]) => role === "leader" && state === "running")
-      .sort(([, a], [, b]) => b.term - a.term)[0]?.[0] ?? null;
+    return leadersIn(this.facts)[0]?.id ?? null;
+  }
+
+  /** Takes the first event. A member's own first event reports the configuration on its disk. */
+  begin({ number, event }: ClusterEvent): "midway" | "nothing" {
+    const hasOrigin = this.members.size > 0;
+    const isPartial = hasOrigin || (event.kind !== "config" && (number > 1 || event.kind === "operator"));
+    this.isComplete = hasOrigin || !isPartial;
+    return isPartial ? "midway" : "nothing";
   }
 
   act(action: ClusterAction): void {
@@ -89,6 +112,8 @@ export class KnownCluster {
     }
     if (action.kind === "clock") this.#ticksMs.set(action.member, action.tickEveryMs);
     if (action.kind === "timing") this.timing = { ...this.timing, ...action.settings };
+    if (action.kind === "fillDisk") this.#fullDisks.add(action.member);
+    if (action.kind === "freeDisk") this.#fullDisks.delete(action.member);
     if (action.kind === "wipe") this.#wiped.add(action.member);
     if (action.kind === "force" || action.kind === "restoreSnapshot") {
       this.isForced = true;
@@ -103,7 +128,7 @@ export class KnownCluster {
 
   take(id: MemberId, event: TraceEvent): void {
     if (event.kind === "stopped") this.#stop(id);
-    if (event.kind === "recovered") this.#member(id).state = "running";
+    if (event.kind === "recovered") Object.assign(this.#member(id), { state: "running", term: event.term });
     if (event.kind === "recovered" && this.#wiped.delete(id)) {
       this.isForced = true;
       this.restartedEmpty = id;
@@ -134,8 +159,8 @@ export class KnownCluster {
     const state = this.members.get(to)?.state ?? (this.isComplete ? "starting" : "running");
     if (state === "down" && this.#starting.has(to)) return "starting";
     if (state !== "running") return state;
+    if (!isOpen(this.links, from, to)) return "cut";
     const loss = this.links.troubles.find((link) => link.from === from && link.to === to)?.lossPerMille ?? 0;
-    if (isCut(this.links.cuts, from, to) || loss >= 1000) return "cut";
     return loss + this.timing.lossPerMille > 0 ? "lossy" : null;
   }
 

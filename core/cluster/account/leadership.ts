@@ -1,10 +1,10 @@
 // Whether the cluster has a leader that can commit and, if not, since when.
 
 import type { MemberId, Term } from "../../base/ids.ts";
-import { hasMajorities } from "../frame/quorum.ts";
 import type { KnownCluster } from "./known_cluster.ts";
 import type { Ledger } from "./ledger.ts";
-import { counts, type Leaderless } from "./lines.ts";
+import type { Leaderless } from "./lines.ts";
+import { reachesQuorum, workingLeaderIn } from "../facts/cluster_facts.ts";
 
 type Ending = Exclude<Leaderless["kind"], "observed">;
 
@@ -26,11 +26,8 @@ export class Leadership {
     if (!this.hasLeader) this.#leader = null;
   }
 
-  /** Whether a leader runs, and reaches a quorum that is still in its term. */
   get hasLeader(): boolean {
-    const leader = this.#leader;
-    if (leader === null || this.#ending() !== null) return false;
-    return this.#reachesQuorum((voter) => (this.#cluster.members.get(voter)?.term ?? 0) <= leader.term);
+    return workingLeaderIn(this.#cluster.facts) !== null;
   }
 
   /** Call this after each fault, repair and change of role. */
@@ -66,14 +63,6 @@ export class Leadership {
     const { state, role } = this.#cluster.members.get(this.#leader.member) ?? {};
     if (state === "down" || state === "paused") return state;
     if (role !== "leader") return "stepDown";
-    return this.#reachesQuorum(() => true) ? null : "noQuorum";
-  }
-
-  /** True where the voters are unknown. */
-  #reachesQuorum(isCounted: (voter: MemberId) => boolean): boolean {
-    const { config } = this.#cluster;
-    if (config === null) return true;
-    const { parts } = this.#cluster.contactsOf(this.#leader!.member, config);
-    return hasMajorities(config, parts.filter(counts).map(({ member }) => member).filter(isCounted));
+    return reachesQuorum(this.#cluster.facts, this.#leader.member) ? null : "noQuorum";
   }
 }

@@ -5,7 +5,7 @@ import type { MemberId } from "../../base/ids.ts";
 import type { ClientRequest, MemberInfo, WatchCreate, WatchMessage } from "../../member/io.ts";
 import type { LinkSettings } from "../network/links.ts";
 import type { LayoutAction } from "../sites/sites.ts";
-import type { TimingChange } from "../timing.ts";
+import type { ClusterTiming } from "../timing.ts";
 
 export type OperatorAction =
   /**
@@ -72,7 +72,7 @@ export type OperatorAction =
   | { readonly kind: "partition"; readonly groups: readonly (readonly MemberId[])[] }
   | LayoutAction
   /** Sets the timers of all members and the quality of all links. The faults of single ones come on top. */
-  | { readonly kind: "timing"; readonly settings: TimingChange }
+  | { readonly kind: "timing"; readonly settings: Partial<ClusterTiming> }
   /** Resets every link. The cluster's timing and the round trips between sites stay. */
   | { readonly kind: "heal" }
   | {

@@ -3,7 +3,7 @@
 
 import type { Reason } from "../../base/reason.ts";
 import { REASONS } from "../reasons.ts";
-import type { ClusterTiming, TimingChange } from "../timing.ts";
+import type { ClusterTiming } from "../timing.ts";
 
 /** Above the longest timeout of any plan. */
 export const TIMER_TICKS_MAX = 200;
@@ -31,7 +31,7 @@ export function timingInMs(timing: ClusterTiming, tickMs: number): TimingInMs {
 }
 
 /** A time between two ticks gives a fraction, which `invalidTiming` refuses. */
-export function changeInTicks(change: Partial<TimingInMs>, tickMs: number): TimingChange {
+export function changeInTicks(change: Partial<TimingInMs>, tickMs: number): Partial<ClusterTiming> {
   const { roundTripMs, heartbeatMs, electionMs, lossPerMille } = change;
   return {
     ...(roundTripMs !== undefined && { roundTripMs }),
@@ -42,7 +42,7 @@ export function changeInTicks(change: Partial<TimingInMs>, tickMs: number): Timi
 }
 
 /** Why no cluster can have these settings; null if one can. */
-export function invalidTiming(change: TimingChange, tickMs: number): Reason | null {
+export function invalidTiming(change: Partial<ClusterTiming>, tickMs: number): Reason | null {
   const { roundTripMs = 0, heartbeatTicks = 1, electionTicks: [min, max] = [1, 1], lossPerMille = 0 } =
     change;
   const isWithin = (value: number, low: number, high: number) =>
@@ -57,15 +57,7 @@ export function invalidTiming(change: TimingChange, tickMs: number): Reason | nu
   return isWithin(lossPerMille, 0, LOSS_PER_MILLE_MAX) ? null : REASONS.badLoss(LOSS_PER_MILLE_MAX / 10);
 }
 
-/** The part of a change that differs from this timing; undefined if none does. */
-export function differenceFrom(timing: ClusterTiming, change: TimingChange): TimingChange | undefined {
-  const differing = Object.entries(change).filter(([name, value]) =>
-    String(value) !== String(timing[name as keyof ClusterTiming])
-  );
-  return differing.length === 0 ? undefined : Object.fromEntries(differing);
-}
-
 /** Whether a change has made all election timeouts equal. The members then also tick together. */
-export function hasNoSpread(change: TimingChange | undefined): boolean {
+export function hasNoSpread(change: Partial<ClusterTiming> | undefined): boolean {
   return change?.electionTicks !== undefined && change.electionTicks[0] === change.electionTicks[1];
 }

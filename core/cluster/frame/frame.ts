@@ -8,7 +8,7 @@ import type { ClusterEvent } from "../events.ts";
 import type { LinkCut, LinkFault } from "../network/links.ts";
 import type { ClusterPlan } from "../plan.ts";
 import type { SiteLayout } from "../sites/sites.ts";
-import type { TimingChange } from "../timing.ts";
+import type { ClusterTiming } from "../timing.ts";
 import type { RunViolation } from "../violation.ts";
 import type { Reason } from "../../base/reason.ts";
 
@@ -158,8 +158,8 @@ export interface ClusterFrame {
   readonly cuts: readonly LinkCut[];
   /** Links that delay, lose or duplicate messages; undefined for none. */
   readonly troubles?: readonly LinkFault[];
-  /** What differs from the plan's timing; undefined if nothing does. */
-  readonly timing?: TimingChange;
+  /** The timing in effect: the plan's, with every change since. */
+  readonly timing: ClusterTiming;
   /** Where the members are now; undefined for a cluster that has never had sites. */
   readonly layout?: SiteLayout;
   /**

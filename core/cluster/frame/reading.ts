@@ -7,12 +7,15 @@ import type { ClusterFrame, Flight, HostedMember } from "./frame.ts";
 import { connectedGroups, isCut, type LinkQuality, type LinkState, linkState } from "../network/links.ts";
 import type { Timing } from "../../member/options.ts";
 import { timingOfPlan } from "../plan.ts";
-import { timersAfter } from "../timing.ts";
-import { answersTo, isUp, type Quorum, quorumIn } from "./quorum.ts";
+import { type ClusterTiming, differenceFrom, plannedTiming, timersAfter } from "../timing.ts";
+import { answersTo, type Quorum, quorumIn } from "./quorum.ts";
 import { Failure } from "../../base/reason.ts";
 import { REASONS } from "../reasons.ts";
+import { isUp, viewedFacts } from "../facts/viewed_facts.ts";
+import { leadersIn } from "../facts/cluster_facts.ts";
 
-export { isUp, isVoter } from "./quorum.ts";
+export { isVoter } from "./quorum.ts";
+export { isUp };
 
 /** The role in a member's element, and the mark that the page draws for it. */
 export type DrawnRole =
@@ -60,8 +63,14 @@ export function discOf(member: HostedMember): Disc {
   };
 }
 
+/** The timers as a member is configured with them. */
 export function timingOf(frame: ClusterFrame): Timing {
   return timersAfter(timingOfPlan(frame.plan), frame.timing);
+}
+
+/** What the action `timing` has changed; undefined if the cluster has its plan's timing. */
+export function timingChangeOf({ plan, timing }: ClusterFrame): Partial<ClusterTiming> | undefined {
+  return differenceFrom(plannedTiming(plan), timing);
 }
 
 /** How long a tick of this member takes, which differs from the configured time under a fast or slow clock. */
@@ -123,13 +132,8 @@ function groupsLinked({ members, cuts }: ClusterFrame, counts: (state: LinkState
 
 /** The running leader of the highest term, whether or not it still has a quorum. */
 export function leaderOf(frame: Pick<ClusterFrame, "members">): HostedMember | null {
-  let best: HostedMember | null = null;
-  for (const member of frame.members) {
-    if (isUp(member) && member.view!.role === "leader" && member.view!.term > (best?.view?.term ?? -1)) {
-      best = member;
-    }
-  }
-  return best;
+  const [newest] = leadersIn(viewedFacts(frame.members, { cuts: [] }));
+  return frame.members.find(({ id }) => id === newest?.id) ?? null;
 }
 
 /** The leader that can commit; null when there is none. */

@@ -4,12 +4,18 @@
 
 import { clonePlain } from "../../base/clone.ts";
 import type { MemberId } from "../../base/ids.ts";
-import { type LinkSettings, qualityOf, withRoundTrip } from "../network/links.ts";
+import {
+  isHealthyLink,
+  type LinkFault,
+  type LinkSettings,
+  qualityOf,
+  withRoundTrip,
+} from "../network/links.ts";
 import { Prng, type PrngState } from "../../base/prng.ts";
 import type { Network } from "../../member/ports.ts";
 import { encodeMessage } from "../../member/wire/peer_codec.ts";
 import { siteDelayMs, type SiteLayout } from "../sites/sites.ts";
-import type { TimingChange } from "../timing.ts";
+import type { ClusterTiming } from "../timing.ts";
 import type { EventQueue } from "./event_queue.ts";
 import { SimFrame } from "./frame.ts";
 
@@ -39,7 +45,7 @@ export class SimNetwork {
   #cut = new Set<string>();
   layout: SiteLayout | undefined;
   /** The simulator sets it, and saves it. */
-  timing: TimingChange | undefined;
+  timing: Partial<ClusterTiming> | undefined;
   /** The names by which `layout` knows the members. */
   readonly names = new Map<MemberId, string>();
   /**
@@ -130,6 +136,13 @@ export class SimNetwork {
   settings(): readonly (readonly [from: MemberId, to: MemberId, own: Partial<LinkSettings>])[] {
     return [...this.#settings].sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([key, own]) => [...(key.split(">") as [MemberId, MemberId]), own]);
+  }
+
+  /** What faults add to the usual links. */
+  faults(): readonly LinkFault[] {
+    const usual = this.timing?.lossPerMille === undefined ? this.#base : { ...this.#base, lossPerMille: 0 };
+    return this.settings().map(([from, to, own]) => ({ from, to, ...qualityOf(own, usual) }))
+      .filter((fault) => !isHealthyLink(fault));
   }
 
   /**

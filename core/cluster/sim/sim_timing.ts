@@ -2,21 +2,21 @@
 
 import type { Reason } from "../../base/reason.ts";
 import type { Timing } from "../../member/options.ts";
-import { differenceFrom, hasNoSpread, invalidTiming } from "../actions/timing_changes.ts";
+import { hasNoSpread, invalidTiming } from "../actions/timing_changes.ts";
 import { REASONS } from "../reasons.ts";
 import { isAlgorithm } from "../student_code.ts";
-import { type ClusterTiming, clusterTimingOf, timersAfter, type TimingChange } from "../timing.ts";
+import { type ClusterTiming, clusterTimingOf, differenceFrom, timersAfter } from "../timing.ts";
 import type { SimSettings } from "./sim_settings.ts";
 
 export class SimTiming {
   readonly #plan: SimSettings;
   /** Only what differs from the plan, so a cluster that is set back is as if it had never been changed. */
-  readonly change: TimingChange | undefined;
+  readonly change: Partial<ClusterTiming> | undefined;
   readonly timers: Timing;
   /** Equal timeouts tie only if the members also tick together. */
   readonly alignsTicks: boolean;
 
-  constructor(plan: SimSettings, change: TimingChange = {}) {
+  constructor(plan: SimSettings, change: Partial<ClusterTiming> = {}) {
     this.#plan = plan;
     this.change = differenceFrom(clusterTimingOf(plan), change);
     this.timers = timersAfter(plan.timing, this.change);
@@ -28,7 +28,7 @@ export class SimTiming {
   }
 
   /** The timing after a further change, or why this cluster cannot make it. */
-  after(change: TimingChange, { hasSites }: { readonly hasSites: boolean }): SimTiming | Reason {
+  after(change: Partial<ClusterTiming>, { hasSites }: { readonly hasSites: boolean }): SimTiming | Reason {
     const plan = this.#plan;
     const unplanned = differenceFrom(clusterTimingOf(plan), change) ?? {};
     const invalid = invalidTiming(unplanned, plan.timing.tickMs);

@@ -2,10 +2,10 @@
 
 import type { Prng } from "../../base/prng.ts";
 import { LOSS_PER_MILLE_MAX, TIMER_TICKS_MAX, TIMING_ROUND_TRIP_MS_MAX } from "../actions/timing_changes.ts";
-import type { ClusterTiming, TimingChange } from "../timing.ts";
+import type { ClusterTiming } from "../timing.ts";
 
 /** Most draws are small or set everything back, because a cluster without a leader tests little. */
-export function drawTiming(planned: ClusterTiming, prng: Prng): TimingChange {
+export function drawTiming(planned: ClusterTiming, prng: Prng): Partial<ClusterTiming> {
   const upTo = (...limits: readonly number[]) => prng.between(0, prng.pick(limits));
   const ticks = () => 1 + upTo(3, 12, 12, TIMER_TICKS_MAX - 1);
   switch (prng.pick(["roundTrip", "heartbeat", "spread", "noSpread", "loss", "back", "back"] as const)) {

@@ -4,11 +4,14 @@ import type { MemberId } from "../../base/ids.ts";
 import { siteOf } from "../../cluster/sites/sites.ts";
 import type { ClusterNow, MemberNow } from "./lesson_events.ts";
 import type { ScriptCluster } from "./script_cluster.ts";
+import type { ViewedFacts } from "../../cluster/facts/viewed_facts.ts";
+import { factsOfSim } from "../../cluster/sim/cluster_reader.ts";
 
 /** The current state of the cluster. Read it before the run continues. */
 export function clusterNow(cluster: ScriptCluster, number: number): ClusterNow {
   const { rules } = cluster.sim.plan, timing = cluster.sim.timing.timers;
   let members: readonly MemberNow[] | null = null;
+  let facts: ViewedFacts | null = null;
   return {
     number,
     rules: rules.preVote ? "etcd" : "textbook",
@@ -16,6 +19,9 @@ export function clusterNow(cluster: ScriptCluster, number: number): ClusterNow {
     get members() {
       members ??= cluster.members().map((id) => memberNow(cluster, id));
       return members;
+    },
+    get facts() {
+      return facts ??= factsOfSim(cluster.sim);
     },
     isCut: (from, to) => cluster.sim.network.isCut(from, to),
   };

@@ -7,7 +7,8 @@ import type { TraceEvent } from "#core/member/trace.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 import type { OperatorAction } from "#core/cluster/actions/actions.ts";
 import { connectedGroups } from "#core/cluster/network/links.ts";
-import { hasMajorities } from "#core/cluster/frame/quorum.ts";
+import { areLinked, hasMajorities, leadersIn } from "#core/cluster/facts/cluster_facts.ts";
+import type { ViewedFacts } from "#core/cluster/facts/viewed_facts.ts";
 import type { StartOutcome } from "./start_model.ts";
 
 export type LessonEvent =
@@ -108,6 +109,7 @@ export interface ClusterNow {
   readonly electionMs: number;
   /** In order of name; members that were removed are left out. */
   readonly members: readonly MemberNow[];
+  readonly facts: ViewedFacts;
   isCut(from: MemberId, to: MemberId): boolean;
 }
 
@@ -122,12 +124,8 @@ export interface LessonMoment {
 
 /** The leader of the highest term among the members that run. */
 export function leaderIn(cluster: ClusterNow): MemberNow | null {
-  let best: MemberNow | null = null;
-  for (const member of cluster.members) {
-    if (member.state !== "running" || member.role !== "leader") continue;
-    if (!best || member.term > best.term) best = member;
-  }
-  return best;
+  const [newest] = leadersIn(cluster.facts);
+  return newest ? memberIn(cluster, newest.id) : null;
 }
 
 export function memberIn(cluster: ClusterNow, id: MemberId): MemberNow | null {
@@ -139,16 +137,10 @@ export function memberIn(cluster: ClusterNow, id: MemberId): MemberNow | null {
  * ways.
  */
 export function sidesOf(cluster: ClusterNow): readonly (readonly MemberNow[])[] {
-  return connectedGroups(cluster.members, (a, b) => !cluster.isCut(a.id, b.id) && !cluster.isCut(b.id, a.id));
+  return connectedGroups(cluster.members, (a, b) => areLinked(cluster.facts, a.id, b.id));
 }
 
 /** Whether these members are a quorum of the configuration that was applied last. */
-export function haveQuorum(cluster: ClusterNow, members: readonly MemberNow[]): boolean {
-  let best: MemberNow | null = null;
-  for (const member of cluster.members) {
-    if (member.state === "running" && (!best || member.applied > best.applied)) best = member;
-  }
-  const voters = best?.voters ?? cluster.members.map(({ id }) => id);
-  return voters.length > 0 &&
-    hasMajorities({ voters, votersOutgoing: best?.oldVoters ?? [] }, members.map(({ id }) => id));
+export function haveQuorum({ facts }: ClusterNow, members: readonly MemberNow[]): boolean {
+  return hasMajorities(facts.config, members.map(({ id }) => id));
 }

@@ -8,11 +8,11 @@ import type { SimObserver } from "../../cluster/sim/sim_observer.ts";
 import type { SimSettings } from "../../cluster/sim/sim_settings.ts";
 import { Simulator } from "../../cluster/sim/simulator.ts";
 import { longestRoundTripMs } from "./site_distance.ts";
-import { clusterTimingOf, type TimingChange } from "../../cluster/timing.ts";
+import { type ClusterTiming, clusterTimingOf } from "../../cluster/timing.ts";
 
 export interface TrialSetup {
   readonly settings: SimSettings;
-  readonly change?: TimingChange | undefined;
+  readonly change?: Partial<ClusterTiming> | undefined;
 }
 
 /** From the crash until another member has won an election; null if none has within the limit. */

@@ -2,15 +2,15 @@
 
 import type { ClusterFrame } from "../../cluster/frame/frame.ts";
 import { isVoter } from "../../cluster/frame/quorum.ts";
-import { currentMembers } from "../../cluster/frame/reading.ts";
+import { currentMembers, timingChangeOf } from "../../cluster/frame/reading.ts";
 import { defaultMemberName } from "../../cluster/identity.ts";
 import type { ClusterPlan } from "../../cluster/plan.ts";
 import { bySite, ONE_SITE } from "../../cluster/sites/sites.ts";
-import type { TimingChange } from "../../cluster/timing.ts";
+import type { ClusterTiming } from "../../cluster/timing.ts";
 
 export interface TrialCluster {
   readonly plan: ClusterPlan;
-  readonly change: TimingChange;
+  readonly change: Partial<ClusterTiming>;
 }
 
 /** Members may have come and gone, so they are numbered afresh, with the voters first. */
@@ -31,7 +31,8 @@ export function trialClusterOf(frame: ClusterFrame): TrialCluster {
   const roundTrips = layout.roundTrips.filter(({ a, b }) => isUsed(a) && isUsed(b));
   const nonVoters = newNames(members.slice(voters.length));
   // Sites have round trips of their own.
-  const { roundTripMs: _roundTripMs, ...timers } = frame.timing ?? {};
+  const change = timingChangeOf(frame) ?? {};
+  const { roundTripMs: _roundTripMs, ...timers } = change;
   return {
     plan: {
       ...plan,
@@ -39,6 +40,6 @@ export function trialClusterOf(frame: ClusterFrame): TrialCluster {
       ...(layout.sites.length > 1 && { layout: { sites, roundTrips } }),
       ...(plan.literal ? { literal: { voterCount: voters.length } } : nonVoters.length > 0 && { nonVoters }),
     },
-    change: layout.sites.length > 1 ? timers : frame.timing ?? {},
+    change: layout.sites.length > 1 ? timers : change,
   };
 }

@@ -2,7 +2,7 @@
 // The members of a drill on their ring, drawn as in the playground. It shows the state inside the members.
 import type { MemberId } from "#core/base/ids.ts";
 import { type DrawnRole, spelledRole } from "#core/cluster/frame/reading.ts";
-import { hasMajorities } from "#core/cluster/frame/quorum.ts";
+import { hasMajorities } from "#core/cluster/facts/cluster_facts.ts";
 import type { RingMember } from "../jobs/drill_protocol.ts";
 import { ringLayout } from "#web/kit/geometry/ring_layout.ts";
 import type { RingReading } from "#web/kit/geometry/rings.ts";

@@ -209,7 +209,7 @@ class LiveClusterReader implements ClusterReader {
   constructor(cluster: Cluster, plan: SimSettings) {
     this.#cluster = cluster;
     this.plan = plan;
-    this.timing = { timers: plan.timing };
+    this.timing = { timers: plan.timing, current: cluster.frame.timing };
   }
 
   get nowMs(): number {
@@ -229,7 +229,12 @@ class LiveClusterReader implements ClusterReader {
     cuts: () => this.#cluster.frame.cuts.map(({ from, to }) => [from, to] as const),
     isCut: (from: MemberId, to: MemberId) =>
       this.#cluster.frame.cuts.some((cut) => cut.from === from && cut.to === to),
+    faults: () => this.#cluster.frame.troubles ?? [],
   };
+
+  diskFault(id: MemberId) {
+    return this.hosted(id).disk ?? null;
+  }
 
   hosted(id: MemberId): HostedMember {
     const member = this.#cluster.frame.members.find((each) => each.id === id);

@@ -4,22 +4,25 @@
 import type { MemberId, Term } from "#core/base/ids.ts";
 import { type ClusterEvent, isClockEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
-import { type ClusterLinks, isLinkAction, linksAfter } from "#core/cluster/actions/link_changes.ts";
-import { HEALTHY_LINK, linkState } from "#core/cluster/network/links.ts";
-import { linkDelaysOf } from "#core/cluster/plan.ts";
-import type { ConfState } from "#core/member/raft/types.ts";
 import { type Lane, rootOf } from "./lane.ts";
 import { isVisible } from "./steps.ts";
+import { KnownCluster } from "#core/cluster/account/known_cluster.ts";
+import { reachesQuorum, workingLeaderIn } from "#core/cluster/facts/cluster_facts.ts";
 
 const STEPS_MAX = 20_000;
 const SPANS_MAX = 400;
-/** What a page that polls a real cluster notices about its leader, short of an election. */
-const REPORTED_LEADERS = ["found", "stillLeads", "noLeader", "leaderUnknown"];
+const RIBBON_EVENTS: readonly ClusterEvent["event"]["kind"][] = [
+  "operator",
+  "role",
+  "config",
+  "stopped",
+  "recovered",
+];
 
 export interface TimeLine {
   /** The times of the visible changes, in order. A hopeless campaign counts only the first time. */
   readonly stepsMs: readonly number[];
-  /** The periods in which a leader could reach a quorum. */
+  /** The periods in which a leader could commit. */
   readonly spans: readonly LeaderSpan[];
   readonly startMs: number;
 }
@@ -42,7 +45,7 @@ export function timeLineOf(lane: Lane): TimeLine {
     const origin = rootOf(lane).cluster.origin ?? null;
     const startMs = origin?.members[0]?.viewAtMs ?? archive.find((one) => !isClockEvent(one))?.atMs ??
       lane.cluster.now();
-    folds.set(lane, fold = new Fold(startMs, origin));
+    folds.set(lane, fold = new Fold(startMs, new KnownCluster(frame.plan, origin)));
   }
   fold.take(archive.slice(next).filter((one) => one.atMs <= settledMs && !isClockEvent(one)), frame);
   return fold.line;
@@ -51,29 +54,21 @@ export function timeLineOf(lane: Lane): TimeLine {
 class Fold {
   line: TimeLine;
   last: ClusterEvent | null = null;
-  readonly #leaders = new Map<MemberId, Term>();
-  readonly #configs = new Map<MemberId, ConfState>();
-  readonly #down = new Set<MemberId>();
-  #links: ClusterLinks;
+  readonly #cluster: KnownCluster;
   /** The members that have campaigned in vain since the last fault or repair, and whether they are at it again. */
   readonly #hopeless = new Map<MemberId, boolean>();
 
-  constructor(startMs: number, origin: ClusterFrame | null) {
+  constructor(startMs: number, cluster: KnownCluster) {
     this.line = { stepsMs: [], spans: [], startMs };
-    this.#links = { cuts: origin?.cuts ?? [], troubles: [] };
-    for (const { id, state, view } of origin?.members ?? []) {
-      if (state !== "running") this.#down.add(id);
-      if (view) this.#configs.set(id, view.config);
-      if (view?.role === "leader") this.#leaders.set(id, view.term);
-    }
+    this.#cluster = cluster;
     this.#updateRibbon(startMs);
   }
 
   take(events: readonly ClusterEvent[], frame: ClusterFrame): void {
     const added: number[] = [];
     for (const event of events) {
-      this.last = event;
       if (this.#note(event, frame)) this.#updateRibbon(event.atMs);
+      this.last = event;
       this.#noteCampaign(event);
       for (const one of [...event.unnumbered?.map((fact) => ({ ...fact, number: 0 })) ?? [], event]) {
         const isNew = one.atMs > (added.at(-1) ?? this.line.stepsMs.at(-1) ?? -Infinity);
@@ -91,8 +86,9 @@ class Fold {
     if (isFault || (event.kind === "role" && event.role === "leader")) this.#hopeless.clear();
     if (event.kind !== "role" || (event.role !== "preCandidate" && event.role !== "candidate")) return;
     const isLed = this.line.spans.at(-1)?.toMs === null;
-    if (this.#hasQuorum(member!) && !(isLed && event.role === "preCandidate")) this.#hopeless.delete(member!);
-    else this.#hopeless.set(member!, this.#hopeless.has(member!));
+    if (reachesQuorum(this.#cluster.facts, member!) && !(isLed && event.role === "preCandidate")) {
+      this.#hopeless.delete(member!);
+    } else this.#hopeless.set(member!, this.#hopeless.has(member!));
   }
 
   #isRepetition({ member, event }: ClusterEvent): boolean {
@@ -103,44 +99,37 @@ class Fold {
   }
 
   /** Returns whether the event can change the ribbon. */
-  #note({ member, event }: ClusterEvent, { plan, members }: ClusterFrame): boolean {
-    if (event.kind === "config") this.#configs.set(member!, event.config);
-    else if (event.kind === "stopped") this.#down.add(member!);
-    else if (event.kind === "role" || event.kind === "recovered") {
-      this.#down.delete(member!);
-      if (event.kind === "role" && event.role === "leader") this.#leaders.set(member!, event.term);
-      else this.#leaders.delete(member!);
-    } else if (event.kind === "operator" && event.facts) {
-      const action = event.facts, base = { ...HEALTHY_LINK, ...linkDelaysOf(plan) };
-      if (action.kind === "crash" || action.kind === "pause") this.#down.add(action.member);
-      if (action.kind === "resume") this.#down.delete(action.member);
-      if (isLinkAction(action)) {
-        this.#links = linksAfter(this.#links, action, { members: members.map(({ id }) => id), base });
-      }
-    } else if (event.kind === "operator" && REPORTED_LEADERS.includes(event.verb)) {
-      const [name, term] = event.names;
-      this.#leaders.clear();
-      if (term !== undefined) this.#leaders.set(name as MemberId, Number(term));
-    } else return false;
-    return true;
+  #note(one: ClusterEvent, frame: ClusterFrame): boolean {
+    const { member, event, cause } = one, cluster = this.#cluster;
+    if (this.last === null) cluster.begin(one);
+    if (cause?.facts) cluster.act(cause.facts);
+    if (event.kind !== "operator") cluster.take(member!, event);
+    else if (event.facts && !event.isAnnounced) cluster.act(event.facts);
+    if (frame.reported) takeObservation(cluster, one, frame);
+    return cause !== undefined || RIBBON_EVENTS.includes(event.kind);
   }
 
   #updateRibbon(atMs: number): void {
-    const terms = [...this.#leaders].filter(([id]) => this.#hasQuorum(id)).map(([, term]) => term);
-    const term = terms.length > 0 ? Math.max(...terms) : undefined;
+    const term = workingLeaderIn(this.#cluster.facts)?.term;
     if (this.line.spans.find(({ toMs }) => toMs === null)?.term === term) return;
     const spans: LeaderSpan[] = this.line.spans.map((span) => ({ ...span, toMs: span.toMs ?? atMs }));
     if (term !== undefined) spans.push({ fromMs: atMs, toMs: null, term });
     this.line = { ...this.line, spans: spans.slice(-SPANS_MAX) };
   }
+}
 
-  #hasQuorum(member: MemberId): boolean {
-    const { voters = [], votersOutgoing = [] } = this.#configs.get(member) ?? {};
-    const answers = (id: MemberId) =>
-      !this.#down.has(id) && linkState(this.#links.cuts, member, id) === "open";
-    return answers(member) &&
-      [voters, votersOutgoing].every((all) =>
-        all.length === 0 || 2 * all.filter(answers).length > all.length
-      );
+/** The events of a real cluster are what the page has noticed. They name the leader, and no other role. */
+function takeObservation(cluster: KnownCluster, { member, event }: ClusterEvent, frame: ClusterFrame): void {
+  const { verb = event.kind, names: [name, term] = [] } = event.kind === "operator" ? event : {};
+  const id = member ?? [...frame.members, ...frame.former ?? []].find((one) => one.name === name)?.id;
+  if (["role", "found", "stillLeads", "noLeader", "leaderUnknown"].includes(verb)) {
+    for (const [other, known] of cluster.members) if (other !== id) known.role = "follower";
   }
+  cluster.config = frame.members.find(({ view }) => view !== null)?.view!.config ?? cluster.config;
+  if (id === undefined) return;
+  if (verb === "found" || verb === "stillLeads") {
+    cluster.members.set(id, { role: "leader", term: Number(term), state: "running" });
+  }
+  if (verb === "silent") cluster.act({ kind: "pause", member: id });
+  if (["back", "tookPart", "role"].includes(verb)) cluster.act({ kind: "resume", member: id });
 }

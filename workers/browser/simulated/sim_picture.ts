@@ -7,7 +7,7 @@ import { type LastView, lastViewOf, viewOnDisk } from "#core/cluster/timeline/la
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame, Flight, HostedMember } from "#core/cluster/frame/frame.ts";
-import type { LinkCut, LinkFault } from "#core/cluster/network/links.ts";
+import type { LinkCut } from "#core/cluster/network/links.ts";
 import { shownAs } from "#core/member/membership/peer_probe.ts";
 import { decodeMessage } from "#core/member/wire/peer_codec.ts";
 import { summarize } from "#core/cluster/frame/message_summary.ts";
@@ -103,8 +103,8 @@ export class SimPicture {
       members,
       flights: [...this.flightsOf(run, planned), ...this.#stopped],
       cuts,
-      troubles: faultsOf(run),
-      ...(run.sim.timing.change && { timing: run.sim.timing.change }),
+      troubles: run.sim.network.faults(),
+      timing: run.sim.timing.current,
       ...(run.sim.network.layout !== undefined && { layout: run.sim.network.layout }),
       ...(run.sim.forced.length > 0 && { forced: run.sim.forced }),
       ...(run.sim.restartedEmpty.length > 0 && { hasLostDisk: true }),
@@ -242,17 +242,6 @@ function longestDelayMs({ from, actions }: SimRun): number {
     ...actions.flatMap(({ action }) => action.kind === "timing" ? action.settings : []),
   ];
   return Math.ceil(Math.max(...changes.map((change) => change?.roundTripMs ?? 0)) / 2);
-}
-
-function faultsOf(run: SimRun): readonly LinkFault[] {
-  const { base } = run.sim.network;
-  return run.sim.network.settings().flatMap(([from, to, own]): LinkFault[] => {
-    const delayMs = Math.max(0, (own.delayMsMin ?? base.delayMsMin) - base.delayMsMin);
-    const usualLoss = run.sim.timing.change?.lossPerMille === undefined ? base.lossPerMille : 0;
-    const { lossPerMille = usualLoss, duplicatePerMille = base.duplicatePerMille } = own;
-    const isHealthy = delayMs === 0 && lossPerMille === 0 && duplicatePerMille === 0;
-    return isHealthy ? [] : [{ from, to, delayMs, lossPerMille, duplicatePerMille }];
-  });
 }
 
 /** The simulator also counts a wipe as permanent damage. After one, only the run's actions distinguish the two. */

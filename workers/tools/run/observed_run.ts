@@ -7,7 +7,8 @@ import { nameAt } from "#core/cluster/identity.ts";
 import type { WatchCreate } from "#core/member/io.ts";
 import { DirectRun } from "#core/teaching/lessons/script_runs.ts";
 import { SimulatedElections } from "./simulated_elections.ts";
-import { hasQuorum } from "./simulated_state.ts";
+import { reachesQuorum } from "#core/cluster/facts/cluster_facts.ts";
+import { factsOfSim } from "#core/cluster/sim/cluster_reader.ts";
 
 export interface Attempt {
   readonly action: OperatorAction;
@@ -77,6 +78,7 @@ export class ObservedRun extends DirectRun {
   #involvesCheckQuorum(action: OperatorAction): boolean {
     const leaders = this.sim.views().filter(({ role }) => role === "leader");
     if (action.kind === "cut") return leaders.some(({ id }) => id === action.from || id === action.to);
-    return /^(heal|mend)/.test(action.kind) && leaders.some(({ id }) => !hasQuorum(this.sim, id));
+    return /^(heal|mend)/.test(action.kind) &&
+      leaders.some(({ id }) => !reachesQuorum(factsOfSim(this.sim), id));
   }
 }

@@ -9,11 +9,11 @@ import { nameAt } from "#core/cluster/identity.ts";
 import { Simulator } from "#core/cluster/sim/simulator.ts";
 import type { SimSettings } from "#core/cluster/sim/sim_settings.ts";
 import { FROM_KEY_END, rangeRequest } from "#core/member/kv/requests.ts";
-import { majorityOf } from "#core/member/raft/quorum.ts";
 import { describeKeys, describeMembers, type Observation } from "./observation.ts";
-import { areLinked } from "#core/cluster/sim/sim_peers.ts";
 import type { Election, SimulatedElections } from "./simulated_elections.ts";
 import { type UncertainKeys, uncertainKeys } from "./uncertain_keys.ts";
+import { areLinked, reachesQuorum } from "#core/cluster/facts/cluster_facts.ts";
+import { factsOfSim } from "#core/cluster/sim/cluster_reader.ts";
 
 export interface SimulatedState extends Observation {
   readonly uncertain: UncertainKeys;
@@ -55,9 +55,10 @@ export function settledState(
 
 function observe(sim: Simulator, uncertain: UncertainKeys): Observation {
   const views = sim.views().toSorted((a, b) => a.name.localeCompare(b.name));
+  const facts = factsOfSim(sim);
   // etcd cannot turn CheckQuorum off. Where a scenario does, only leaders with a quorum count.
   const leaders = views.filter(({ id, role }) =>
-    role === "leader" && (sim.plan.rules.checkQuorum || hasQuorum(sim, id))
+    role === "leader" && (sim.plan.rules.checkQuorum || reachesQuorum(facts, id))
   );
   const slots = sim.ids.map((id) => sim.member(id));
   const up = new Set(slots.filter(({ member }) => member !== null).map(({ info }) => info.name));
@@ -75,15 +76,9 @@ function observe(sim: Simulator, uncertain: UncertainKeys): Observation {
     // What reached a member just before it lost its leader is a race.
     keys: Object.fromEntries(
       views.filter(({ id, leader }) =>
-        leaders.some((one) => one.id === leader) && areLinked(sim, id, leader!)
+        leaders.some((one) => one.id === leader) && areLinked(facts, id, leader!)
       )
         .map(({ id, name }) => [name, keysAt(id)]),
     ),
   };
-}
-
-export function hasQuorum(sim: Simulator, id: MemberId): boolean {
-  const { voters } = sim.view(id)!.config;
-  const reached = sim.views().filter((peer) => voters.includes(peer.id) && areLinked(sim, id, peer.id));
-  return reached.length >= majorityOf(voters.length);
 }

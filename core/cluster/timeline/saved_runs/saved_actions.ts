@@ -17,7 +17,7 @@ import {
   TIMER_TICKS_MAX,
   TIMING_ROUND_TRIP_MS_MAX,
 } from "../../actions/timing_changes.ts";
-import type { TimingChange } from "../../timing.ts";
+import type { ClusterTiming } from "../../timing.ts";
 import { placeOfName } from "../../identity.ts";
 import type { LinkSettings } from "../../network/links.ts";
 import { isSiteName, ROUND_TRIP_MS_MAX } from "../../sites/placement.ts";
@@ -77,7 +77,7 @@ export const TIMING_SETTINGS = v.strictObject(
       v.pipe(v.strictTuple([TIMER_TICKS, TIMER_TICKS]), v.check(([min, max]) => min <= max)),
     ),
     lossPerMille: v.optional(integerIn(0, LOSS_PER_MILLE_MAX)),
-  } satisfies FieldsOf<TimingChange>,
+  } satisfies FieldsOf<Partial<ClusterTiming>>,
 );
 
 const member = MEMBER_ID;

@@ -12,11 +12,11 @@ import {
   hasPartitionSizes,
   isOk,
   isWrite,
-  reachesQuorum,
   until,
   when,
   workingLeader,
 } from "./parts.ts";
+import { reachesQuorum } from "#core/cluster/facts/cluster_facts.ts";
 
 export const partitioned = when(({ cluster }, [word]) =>
   cluster !== null && hasPartitionSizes(word!, cluster)
@@ -95,7 +95,7 @@ export function* minorityWriteLost(): ConditionMonitor {
     }
     const asked = eventOfKind(moment, "asked")?.operation;
     const member = asked && isWrite(asked.request) ? memberIn(cluster, asked.member) : null;
-    if (member && !reachesQuorum(cluster, member)) writes.asked.add(asked!.requestId);
+    if (member && !reachesQuorum(cluster.facts, member.id)) writes.asked.add(asked!.requestId);
     const answer = completedOperation(moment);
     writes.hasFailed ||= answer !== null && writes.asked.has(answer.requestId) && !isOk(answer);
     writes.isReplaced ||= writes.asked.size > 0 && eventOfKind(moment, "trace")?.event.kind === "overwritten";
@@ -111,12 +111,13 @@ export function* steppedDownUnder([rules]: readonly string[]): ConditionMonitor 
     const was = leaderId === null ? null : memberIn(cluster, leaderId);
     const isPartitioned = sidesOf(cluster).length > 1;
     if (
-      was && isPartitioned && was.state === "running" && was.role !== "leader" && !reachesQuorum(cluster, was)
+      was && isPartitioned && was.state === "running" && was.role !== "leader" &&
+      !reachesQuorum(cluster.facts, was.id)
     ) {
       return;
     }
     const minorityLeader = cluster.members.find((one) =>
-      one.role === "leader" && !reachesQuorum(cluster, one)
+      one.role === "leader" && !reachesQuorum(cluster.facts, one.id)
     );
     if (minorityLeader && isPartitioned) leaderId = minorityLeader.id;
   }

@@ -5,12 +5,13 @@ import type { ClientRequest } from "#core/member/io.ts";
 import type { OperatorAction } from "#core/cluster/actions/actions.ts";
 import {
   type ClusterNow,
-  haveQuorum,
   type LessonEvent,
   type LessonMoment,
+  memberIn,
   type MemberNow,
   sidesOf,
 } from "../lesson_events.ts";
+import { workingLeaderIn } from "#core/cluster/facts/cluster_facts.ts";
 
 /**
  * A condition being evaluated. It receives each event through `next`, may yield its progress ("1/2"), and
@@ -64,18 +65,10 @@ export function isOk(operation: ClientOperation): boolean {
   return operation.outcome === "ok";
 }
 
-/** Whether this member can exchange messages, in both directions, with a majority that runs. */
-export function reachesQuorum(cluster: ClusterNow, { id }: MemberNow): boolean {
-  const reached = cluster.members.filter((other) =>
-    other.state === "running" && !cluster.isCut(id, other.id) && !cluster.isCut(other.id, id)
-  );
-  return haveQuorum(cluster, reached);
-}
-
-/** The leader that reaches a majority, if there is one. */
+/** The leader that can commit, if there is one. */
 export function workingLeader(cluster: ClusterNow): MemberNow | null {
-  const leaders = cluster.members.filter(({ state, role }) => state === "running" && role === "leader");
-  return leaders.find((leader) => reachesQuorum(cluster, leader)) ?? null;
+  const leader = workingLeaderIn(cluster.facts);
+  return leader && memberIn(cluster, leader.id);
 }
 
 function partitionSizes(cluster: ClusterNow): string {

@@ -4,15 +4,8 @@
 import { fromUtf8 } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import { type ClusterNow, leaderIn, type LessonMoment, memberIn, type MemberNow } from "../lesson_events.ts";
-import {
-  completedOperation,
-  type ConditionMonitor,
-  isOk,
-  isWrite,
-  reachesQuorum,
-  when,
-  workingLeader,
-} from "./parts.ts";
+import { completedOperation, type ConditionMonitor, isOk, isWrite, when, workingLeader } from "./parts.ts";
+import { reachesQuorum } from "#core/cluster/facts/cluster_facts.ts";
 
 export function isSiteDown({ members }: ClusterNow, site: string): boolean {
   const own = members.filter((member) => member.site === site);
@@ -34,7 +27,7 @@ export const writeWithout = when((moment, [site]) => isWritten(moment) && isSite
 
 export const stopsWithout = when(({ cluster }, [site]) =>
   cluster !== null && isSiteDown(cluster, site!) && leaderIn(cluster) === null &&
-  !cluster.members.some((member) => member.state === "running" && reachesQuorum(cluster, member))
+  !cluster.members.some((member) => reachesQuorum(cluster.facts, member.id))
 );
 
 export const leaderAt = when(({ cluster }, [site]) =>

@@ -6,7 +6,7 @@ import { MEMBER_ACTIONS } from "#core/cluster/actions/action_rows.ts";
 import type { OperatorAction } from "#core/cluster/actions/actions.ts";
 import type { LinkSettings } from "#core/cluster/network/links.ts";
 import { changeInTicks, invalidTiming } from "#core/cluster/actions/timing_changes.ts";
-import type { TimingChange } from "#core/cluster/timing.ts";
+import type { ClusterTiming } from "#core/cluster/timing.ts";
 import type { Arguments } from "./arguments.ts";
 import { readSiteActions, SITE_USAGE } from "./site_words.ts";
 import type { ScriptCluster } from "../script_cluster.ts";
@@ -111,7 +111,7 @@ function groups(args: Arguments, cluster: ScriptCluster): readonly (readonly Mem
   return lists.map((list) => list.map((word) => readMember(args, cluster, word)));
 }
 
-function timingSettings(args: Arguments, { sim }: ScriptCluster): TimingChange {
+function timingSettings(args: Arguments, { sim }: ScriptCluster): Partial<ClusterTiming> {
   const duration = (name: string) => {
     const text = args.named(name);
     return text === null ? undefined : args.duration(text, `${name}=`);

@@ -12,6 +12,7 @@ import type { LogRule } from "./contradictions.ts";
 import { flightsOf, linkMessages } from "./log_flights.ts";
 import { endOf, type Note, type NotedLog, type NotedMessage } from "./note.ts";
 import { unknownView } from "#core/cluster/frame/unknown_view.ts";
+import { plannedTiming } from "#core/cluster/timing.ts";
 
 /** The interval between state checkpoints, in lines. Checkpoints make seeking fast. */
 const CHECKPOINT_INTERVAL = 500;
@@ -128,6 +129,7 @@ export class PlayedLog {
       members: this.servers.map((server, at) => this.#member(server, states[at]!)),
       flights: this.flights.filter(({ sentAtMs, deliverAtMs }) => sentAtMs <= ms && deliverAtMs >= ms),
       cuts: [],
+      timing: plannedTiming(this.#plan),
       events,
       returned: null,
       checkCount: 0,

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import { failureMarginOf, quorumIn } from "#core/cluster/frame/quorum.ts";
+import { factsOf, quorumIn } from "#core/cluster/frame/quorum.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { isStale, nextToTimeOut, workingLeader } from "#core/cluster/frame/reading.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
@@ -12,6 +12,7 @@ import { EventDescriber } from "#core/cluster/sentences/event_describer.ts";
 import { quorumFact, situationOf } from "#core/cluster/frame/situation.ts";
 import { pictureOf } from "#web/watch/parts/inspector/disk_picture.ts";
 import { FaultyCluster } from "../faulty_cluster.ts";
+import { failureMarginIn } from "#core/cluster/facts/outlook.ts";
 
 const SIZES = [3, 3, 5, 5, 4, 1, 2, 7];
 /** Virtual time in which leaders without answers step down, and possible elections succeed. */
@@ -91,7 +92,8 @@ Deno.test("the fault tolerance shown is accurate, and losing any member shown as
     const later = settled(cluster);
     const frame = later.frame();
     const { holders } = quorumIn(frame);
-    const { count, vital } = failureMarginOf(frame);
+    const { count, vital: vitalIds } = failureMarginIn(factsOf(frame));
+    const vital = vitalIds.map((id) => frame.members.findIndex((one) => one.id === id));
     if (holders.length === 0) return;
     const commitsWithout = (places: readonly number[]) => {
       const copy = later.copy();

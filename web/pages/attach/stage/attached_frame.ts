@@ -12,6 +12,7 @@ import type { EndpointWatch } from "../connection/endpoint_watch.svelte.ts";
 import { hostOf } from "../connection/endpoints.ts";
 import { labelOf, reportedRole } from "../connection/member_reading.ts";
 import { type AlignedReport, drawnCommit, isTrace } from "../connection/report_aligner.ts";
+import { plannedTiming } from "#core/cluster/timing.ts";
 
 /** Its times are milliseconds since 1970, by the page's clock. */
 export function attachedFrame(
@@ -42,6 +43,7 @@ export function attachedFrame(
     }),
     flights: [],
     cuts: [],
+    timing: plannedTiming({ profile: "etcd" }),
     events: [],
     returned: null,
     reported: { hasLeader: leader !== null, ...said },

@@ -8,7 +8,6 @@ import {
   timingInMs,
 } from "#core/cluster/actions/timing_changes.ts";
 import { timingOf } from "#core/cluster/frame/reading.ts";
-import { plannedTiming } from "#core/cluster/timing.ts";
 import type { Session } from "#web/watch/state/session.ts";
 
 export async function setTiming(
@@ -16,7 +15,7 @@ export async function setTiming(
   change: Partial<TimingInMs>,
 ): Promise<TimingInMs> {
   const { tickMs } = timingOf(player.frame);
-  const current = () => timingInMs({ ...plannedTiming(player.frame.plan), ...player.frame.timing }, tickMs);
+  const current = () => timingInMs(player.frame.timing, tickMs);
   const names = Object.keys(current());
   const hasKnownNames = typeof change === "object" &&
     Object.keys(change).every((name) => names.includes(name));

@@ -7,6 +7,7 @@ import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "#web/watch/state/session.ts";
 import { undoName } from "./undo_name.ts";
 import { undoWithNotice } from "./undo_with_notice.ts";
+import { timingChangeOf } from "#core/cluster/frame/reading.ts";
 
 const page = getPage();
 const { clients, display, operator, panels, presses } = getSession();
@@ -28,7 +29,7 @@ let width = $state(0);
 const isCompact = $derived(width < 890);
 const hasTwoRows = $derived(page.phone || width < 620);
 const undoable = $derived(operator.undoableIn(display.moment.lane));
-const isTimingChanged = $derived(display.frame.timing !== undefined);
+const isTimingChanged = $derived(timingChangeOf(display.frame) !== undefined);
 const hasLeader = $derived(display.leader !== null);
 const nextValue = $derived(clients.own.nextValue(display.frame));
 

@@ -1,14 +1,9 @@
 // The values on the Timing panel's dials. They follow the hand at once, and become one action when it lets go.
 
-import {
-  changeInTicks,
-  differenceFrom,
-  type TimingInMs,
-  timingInMs,
-} from "#core/cluster/actions/timing_changes.ts";
+import { changeInTicks, type TimingInMs, timingInMs } from "#core/cluster/actions/timing_changes.ts";
 import { TIMING } from "#core/cluster/plan.ts";
-import { plannedTiming } from "#core/cluster/timing.ts";
 import type { Session } from "#web/watch/state/session.ts";
+import { differenceFrom } from "#core/cluster/timing.ts";
 
 /** Presses of a key or a button that follow each other sooner are one change. */
 const PAUSE_MS = 800;
@@ -29,7 +24,7 @@ export class Dials {
   });
   readonly hasSites = $derived((this.frame.layout?.sites.length ?? 1) > 1);
   readonly tickMs = $derived(TIMING[this.frame.plan.profile].tickMs);
-  readonly #timing = $derived({ ...plannedTiming(this.frame.plan), ...this.frame.timing });
+  readonly #timing = $derived(this.frame.timing);
   /** What the cluster has, or is about to have. */
   readonly settled: TimingInMs = $derived({ ...timingInMs(this.#timing, this.tickMs), ...this.#sent });
   readonly shown: TimingInMs = $derived({ ...this.settled, ...this.#draft });

@@ -2,8 +2,9 @@
 
 import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
 import { linkState } from "#core/cluster/network/links.ts";
-import { isUp, listsOf } from "#core/cluster/frame/quorum.ts";
+import { listsOf } from "#core/cluster/frame/quorum.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
+import { isUp } from "#core/cluster/facts/viewed_facts.ts";
 
 export interface VoterRow {
   readonly name: string;

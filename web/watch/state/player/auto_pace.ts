@@ -6,7 +6,14 @@ import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
 import { isCut, linkState } from "#core/cluster/network/links.ts";
 import { answersTo, quorumIn } from "#core/cluster/frame/quorum.ts";
-import { isUp, leaderOf, tickMsOf, timingOf, workingLeader } from "#core/cluster/frame/reading.ts";
+import {
+  isUp,
+  leaderOf,
+  tickMsOf,
+  timingChangeOf,
+  timingOf,
+  workingLeader,
+} from "#core/cluster/frame/reading.ts";
 import { plannedTiming } from "#core/cluster/timing.ts";
 import { lastBootstrapIndex } from "#core/member/view/setup.ts";
 import { OPENING_SCALE, SETTLED_SCALE } from "#workers/browser/live/auto_speed.ts";
@@ -46,9 +53,10 @@ export interface Wait {
  */
 export function calmScale(frame: ClusterFrame): number {
   const usual = SETTLED_SCALE[frame.plan.profile];
-  if (frame.timing === undefined) return usual;
+  const change = timingChangeOf(frame);
+  if (change === undefined) return usual;
   const planned = plannedTiming({ profile: frame.plan.profile });
-  const { roundTripMs = 0, heartbeatTicks = 0 } = frame.timing;
+  const { roundTripMs = 0, heartbeatTicks = 0 } = change;
   const slowdown = Math.max(roundTripMs / planned.roundTripMs, heartbeatTicks / planned.heartbeatTicks);
   const { electionTicks, tickMs } = timingOf(frame);
   return Math.max(usual, Math.min(usual * slowdown, electionTicks * tickMs / TIMEOUT_REAL_MS_MIN, 1));

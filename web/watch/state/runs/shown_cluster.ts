@@ -6,6 +6,7 @@ import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { Cluster, PastSpan } from "#workers/browser/cluster.ts";
 import { Failure } from "#core/base/reason.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
+import { plannedTiming } from "#core/cluster/timing.ts";
 
 export abstract class ShownCluster implements Cluster {
   abstract readonly frame: ClusterFrame;
@@ -70,6 +71,7 @@ export class NoCluster extends ShownCluster {
     members: [],
     flights: [],
     cuts: [],
+    timing: plannedTiming({ profile: "teaching" }),
     events: [],
     returned: null,
   };

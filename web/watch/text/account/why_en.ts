@@ -91,10 +91,14 @@ export function why(outcome: Outcome, n: Names): string {
           }). It counted ${tally.count}.`,
         unknown: () => UNKNOWN,
       }, why),
-    stillLeads: ({ tally }) =>
-      `No election was needed. A quorum is ${
-        quorum(tally)
-      }, and followers that get heartbeats do not campaign.`,
+    stillLeads: ({ tally, mayBeReplaced }) =>
+      mayBeReplaced
+        ? `A quorum is ${
+          quorum(tally)
+        }. An election can still follow: a voter that misses heartbeats campaigns, and a higher term replaces the leader.`
+        : `No election was needed. A quorum is ${
+          quorum(tally)
+        }, and followers that get heartbeats do not campaign.`,
     heldOff: () =>
       "Heartbeats keep resetting the followers’ timers, so they do not campaign. Textbook Raft has no CheckQuorum, so the leader does not step down either.",
     noQuorum: ({ member, tally }) =>

@@ -83,8 +83,12 @@ export function why(outcome: Outcome, n: Names): string {
           `领导者每 ${withinMs} 毫秒检查一次是否收到过${quorum(tally)}的响应。这次只有 ${tally.count} 个。`,
         unknown: () => UNKNOWN,
       }, why),
-    stillLeads: ({ tally }) =>
-      `不需要重新选举：领导者仍能连通${quorum(tally)}，而收得到心跳的跟随者不会发起选举。`,
+    stillLeads: ({ tally, mayBeReplaced }) =>
+      mayBeReplaced
+        ? `领导者仍能连通${
+          quorum(tally)
+        }。但仍可能发生选举：收不到心跳的投票成员会发起选举，更高的任期会取代领导者。`
+        : `不需要重新选举：领导者仍能连通${quorum(tally)}，而收得到心跳的跟随者不会发起选举。`,
     heldOff: () =>
       "心跳不断重置跟随者的计时器，它们不会发起选举。教科书式的 Raft 没有 CheckQuorum，领导者也不会退位。",
     noQuorum: ({ member, tally }) =>
