@@ -187,7 +187,7 @@ export class SimNetwork {
       this.#counts.stopped += 1;
       return null;
     }
-    const link = this.#linkOf(from, to);
+    const link = this.linkOf(from, to);
     if (this.#prng.chance(link.lossPerMille)) {
       this.#counts.lost += 1;
       return null;
@@ -217,7 +217,8 @@ export class SimNetwork {
     return Math.floor((endUs - nowUs) / 1000);
   }
 
-  #linkOf(from: MemberId, to: MemberId): LinkSettings {
+  /** The settings in effect, with the cluster's timing and the distance between sites. */
+  linkOf(from: MemberId, to: MemberId): LinkSettings {
     const own = this.#settings.size > 0 ? this.#settings.get(this.#keyOf(from, to)) : undefined;
     const planned = own === undefined ? this.#base : { ...this.#base, ...own };
     const link = this.timing === undefined ? planned : this.#withTiming(planned, own?.lossPerMille ?? 0);

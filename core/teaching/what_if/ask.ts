@@ -7,10 +7,22 @@ import { BuildError } from "../../cluster/timeline/classic_scenarios/run_builder
 import type { SimRun } from "../../cluster/timeline/run.ts";
 import { type Candidacy, findAnchor, hasEntry, type VoterLog, winners, wouldVote } from "./logs.ts";
 import { captureMoment, isContested, isRunning, type Moment, viewOf } from "./moment.ts";
-import { FuturePlay } from "./play.ts";
+import { FuturePlay, patienceMsOf } from "./play.ts";
 import type { Ballot, Because, Election, Future, Majority, Question, WhatIfAnswer } from "./question.ts";
 import { choices } from "../../base/subsets.ts";
 import type { LogPosition } from "../../member/raft/log_position.ts";
+import {
+  areLinked,
+  canCommit,
+  type ClusterFacts,
+  isQuorumFor,
+  type MemberFacts,
+  memberIn,
+  usableVoters,
+  votersIn,
+  workingLeaderIn,
+} from "../../cluster/facts/cluster_facts.ts";
+import { bestLeaderIn, keepsLeading, withStopped } from "../../cluster/facts/outlook.ts";
 
 /** Answers the question without modifying the run. */
 export function ask(run: SimRun, question: Question): WhatIfAnswer {
@@ -114,8 +126,8 @@ function everyMajority(logs: readonly VoterLog[], entry: LogPosition, committed:
 // ── Can this member be elected next? ──
 
 function lead(run: SimRun, moment: Moment, member: MemberId): WhatIfAnswer {
-  const { voters, members } = moment;
-  if (isFollowed(moment, member)) return yes({ kind: "leadsAlready" });
+  const { voters, members, facts } = moment;
+  if (canCommit(facts, member)) return yes({ kind: "leadsAlready" });
   if (!voters.includes(member)) return no({ kind: "noVote" });
   const election = electionOf(moment, logOf(moment, member));
   const granting = election.ballots.filter(({ vote }) => vote !== "no").map(({ member }) => member);
@@ -132,13 +144,20 @@ function lead(run: SimRun, moment: Moment, member: MemberId): WhatIfAnswer {
     const future = trySimulate(run, elect(granting));
     return future === null ? undecided({ kind: "notPlayed" }) : no({ kind: "staysDown", election }, future);
   }
+  const future = trySimulate(run, elect(running));
+  if (future === null) {
+    return areVotesLate(run, facts, member)
+      ? no(votesTooLate(run, member))
+      : undecided({ kind: "notElected" });
+  }
   const { leads, view } = members.find(({ id }) => id === member)!;
-  return yesIfSimulated(run, {
+  return yes({
     kind: "hasVotes",
     election,
-    needsLinks: running.filter((id) => moment.areLinked(member, id)).length < election.needed,
+    needsLinks: running.filter((id) => areLinked(facts, member, id)).length < election.needed,
     leadsAloneIn: leads ? view!.term : null,
-  }, elect(running));
+    hasRivals: winners(moment.logs).some(({ candidate: { id } }) => id !== member && isRunning(moment, id)),
+  }, future);
 }
 
 function electionOf(moment: Moment, candidate: VoterLog): Election {
@@ -152,13 +171,18 @@ function electionOf(moment: Moment, candidate: VoterLog): Election {
   return { candidate: candidate.id, ballots, needed: majorityOf(ballots.length) };
 }
 
-/** Whether the member is a leader that can reach a majority whose terms are no higher than its own. */
-function isFollowed(moment: Moment, leader: MemberId): boolean {
-  const { leads, view } = moment.members.find(({ id }) => id === leader) ?? {};
-  const following = moment.voters.filter((id) =>
-    isRunning(moment, id) && moment.areLinked(leader, id) && viewOf(moment, id)!.term <= (view?.term ?? 0)
+/** Whether every election timeout of this member ends before the votes of a quorum can be back. */
+function areVotesLate({ sim }: SimRun, facts: ClusterFacts, member: MemberId): boolean {
+  const delayMs = (from: MemberId, to: MemberId) => sim.network.linkOf(from, to).delayMsMin;
+  const timeoutMs = sim.timing.current.electionTicks[1] * sim.tickEveryMs(member);
+  const near = facts.members.filter(({ id }) =>
+    id === member || delayMs(member, id) + delayMs(id, member) <= timeoutMs
   );
-  return leads === true && isQuorum(following.length, moment.voters.length);
+  return !isQuorumFor(facts, memberIn(facts, member)!, near);
+}
+
+function votesTooLate({ sim }: SimRun, member: MemberId): Because {
+  return { kind: "votesTooLate", timeoutMs: sim.timing.current.electionTicks[1] * sim.tickEveryMs(member) };
 }
 
 function leadsNewestTerm({ leader, members }: Moment, id: MemberId): boolean {
@@ -172,50 +196,64 @@ function mayCatchUp({ members, messages }: Moment, member: MemberId): boolean {
 
 // ── May this member be stopped now? ──
 
+/** Where an election can follow, a stop is tried this many times, with other timeouts each time. */
+const TRIAL_COUNT = 5;
+
 function stop(run: SimRun, moment: Moment, member: MemberId): WhatIfAnswer {
-  const { voters, members } = moment;
+  const { voters, facts } = moment;
   if (!isRunning(moment, member)) return yes({ kind: "runsNot" });
-  if (!voters.includes(member)) return yes({ kind: "noVoteToMiss" });
-  const down = voters.filter((id) => !isRunning(moment, id));
-  const full = voters.filter((id) =>
-    isRunning(moment, id) && members.some((one) => one.id === id && one.hasFullDisk)
-  );
-  const healthy = voters.filter((id) => !down.includes(id) && !full.includes(id));
-  const others = healthy.filter((id) => id !== member);
-  // Break ties in favour of the group that the member is connected to.
-  const isFar = (id: MemberId) => Number(!moment.areLinked(member, id));
-  const left = largestGroup(moment, others.toSorted((a, b) => isFar(a) - isFar(b)));
+  if (!votersIn(facts.config).includes(member)) return yes({ kind: "noVoteToMiss" });
+  const after = withStopped(facts, [member]);
   const counts = { needed: majorityOf(voters.length), voterCount: voters.length };
-  if (left.length >= counts.needed) {
+  const next = bestLeaderIn(after);
+  const left = (next ? usableVoters(after, next) : largestGroup(after, member)).map(({ id }) => id);
+  const noneCommits = (because: Because) => {
     const future = trySimulate(run, (play) => {
       play.stop(member);
-      play.write(left);
+      play.expectWriteTimeout();
     });
-    if (future !== null) {
-      const needsElection = future.steps.some(({ step }) => step.kind === "leads");
-      return yes({ kind: "majorityStays", left, ...counts, needsElection }, future);
-    }
-  }
-  const future = trySimulate(run, (play) => {
-    play.stop(member);
-    play.expectWriteTimeout();
-  });
-  if (future === null) return undecided({ kind: "notPlayed" });
-  if (left.length >= counts.needed) return no({ kind: "noneElected", left }, future);
-  const missing = {
-    down,
-    cutOff: others.filter((id) => !left.includes(id)),
-    fullDisks: full.filter((id) => id !== member),
+    return future === null ? undecided({ kind: "notPlayed" }) : no(because, future);
   };
-  const wasThere = largestGroup(moment, healthy).length >= counts.needed;
-  return no({ kind: "majorityEnds", left, missing, ...counts, wasThere }, future);
+  if (next === null && left.length >= counts.needed) return noneCommits({ kind: "noneElected", left });
+  if (next === null) {
+    const others = voters.filter((id) => id !== member && !left.includes(id));
+    const down = others.filter((id) => !isRunning(moment, id));
+    const fullDisks = others.filter((id) => !down.includes(id) && memberIn(facts, id)!.hasFullDisk);
+    const missing = {
+      down,
+      cutOff: others.filter((id) => !down.includes(id) && !fullDisks.includes(id)),
+      fullDisks,
+    };
+    const wasThere = largestGroup(facts, member).length >= counts.needed;
+    return noneCommits({ kind: "majorityEnds", left, missing, ...counts, wasThere });
+  }
+
+  const trialCount = keepsLeading(after, next.id) ? 1 : TRIAL_COUNT;
+  const futures = Array.from({ length: trialCount }, (_, trial) =>
+    trySimulate(run, (play) => {
+      play.stop(member);
+      play.write(voters);
+    }, trial)).filter((future) => future !== null);
+  if (futures.length === trialCount) {
+    const needsElection = futures[0]!.steps.some(({ step }) => step.kind === "leads");
+    return yes({ kind: "majorityStays", left, ...counts, needsElection }, futures[0]);
+  }
+  const isHopeless = futures.length === 0 && workingLeaderIn(after) === null &&
+    after.members.every(({ id, isUp }) => !isUp || areVotesLate(run, after, id));
+  if (isHopeless) return noneCommits(votesTooLate(run, next.id));
+  return undecided({
+    kind: "trials",
+    left,
+    resumedCount: futures.length,
+    trialCount,
+    withinMs: patienceMsOf(run),
+  });
 }
 
-/**
- * Returns the largest subset that one member reaches directly. Raft does not relay votes or acknowledgements.
- */
-function largestGroup(moment: Moment, ids: readonly MemberId[]): readonly MemberId[] {
-  const groups = ids.map((centre) => ids.filter((id) => moment.areLinked(centre, id)));
+/** The most voters that one member could use. Of equal groups, the one that `near` is connected to. */
+function largestGroup(facts: ClusterFacts, near: MemberId): readonly MemberFacts[] {
+  const isFar = ({ id }: MemberFacts) => Number(!areLinked(facts, near, id));
+  const groups = facts.members.toSorted((a, b) => isFar(a) - isFar(b)).map((one) => usableVoters(facts, one));
   return groups.toSorted((a, b) => b.length - a.length)[0] ?? [];
 }
 
@@ -251,9 +289,9 @@ function yesIfSimulated(run: SimRun, because: Because, steps: (play: FuturePlay)
 }
 
 /** Simulates the steps. Returns null if the cluster does not behave as they expect. */
-function trySimulate(run: SimRun, steps: (play: FuturePlay) => void): Future | null {
+function trySimulate(run: SimRun, steps: (play: FuturePlay) => void, trial = 0): Future | null {
   try {
-    const play = new FuturePlay(run);
+    const play = new FuturePlay(run, trial);
     steps(play);
     return play.run.violation === null ? play.end() : null;
   } catch (error) {

@@ -8,6 +8,9 @@ import type { SimMemberState } from "../../cluster/sim/simulator.ts";
 import type { SimRun } from "../../cluster/timeline/run.ts";
 import { hasEntry, type VoterLog } from "./logs.ts";
 import type { LogPosition } from "../../member/raft/log_position.ts";
+import { leadersIn } from "../../cluster/facts/cluster_facts.ts";
+import { factsOfSim } from "../../cluster/sim/cluster_reader.ts";
+import type { ViewedFacts } from "../../cluster/facts/viewed_facts.ts";
 
 export interface MemberNow {
   readonly id: MemberId;
@@ -16,7 +19,6 @@ export interface MemberNow {
   readonly view: MemberView | null;
   /** The term of its last entry, even if that was compacted. */
   readonly lastTerm: Term;
-  readonly hasFullDisk: boolean;
   /** Running, and the leader of its own term. */
   readonly leads: boolean;
 }
@@ -31,8 +33,7 @@ export interface Moment {
   readonly messages: readonly Message[];
   /** Whether a membership change is in progress. */
   readonly membersChange: boolean;
-  /** Whether messages pass between two members, in both directions. */
-  areLinked(one: MemberId, other: MemberId): boolean;
+  readonly facts: ViewedFacts;
 }
 
 export function captureMoment(run: SimRun): Moment {
@@ -43,8 +44,8 @@ export function captureMoment(run: SimRun): Moment {
   const voters = newest === null || newest.config.voters.length === 0
     ? members.map(({ id }) => id)
     : newest.config.voters;
-  const leader = members.filter(({ leads }) => leads)
-    .reduce<MemberNow | null>((a, b) => a === null || b.view!.term > a.view!.term ? b : a, null);
+  const facts = factsOfSim(sim);
+  const leader = members.find(({ id }) => id === leadersIn(facts)[0]?.id) ?? null;
   const messages = sim.planned().flatMap(({ event }) => {
     if (event.kind !== "frame" || sim.network.isCut(event.from, event.to)) return [];
     const message = event.frame.read();
@@ -57,7 +58,7 @@ export function captureMoment(run: SimRun): Moment {
       const member = members.find((one) => one.id === id);
       return member?.view ? logOf(member.view, member.lastTerm) : emptyLog(id);
     }),
-    areLinked: (one, other) => !sim.network.isCut(one, other) && !sim.network.isCut(other, one),
+    facts,
     leader,
     messages,
     membersChange: views.some(({ config, log, applied }) =>
@@ -76,7 +77,6 @@ function memberNow(run: SimRun, id: MemberId): MemberNow {
     state,
     view,
     lastTerm: view === null ? 0 : sim.member(id).member?.termAt(view.lastIndex) ?? 0,
-    hasFullDisk: run.sim.diskFault(id)?.full ?? false,
     leads: state === "running" && (member?.leads ?? false),
   };
 }

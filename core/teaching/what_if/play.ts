@@ -1,27 +1,36 @@
-// Simulates one possible future on a branch of a run. Election timers are suspended to force the order of the
-// steps, which random timeouts could also produce.
+// Simulates one possible future on a branch of a run, with the cluster's own timing. To elect a certain member, it
+// chooses among the possible timeouts, and loses the messages that would let another one win.
 
-import type { LogIndex, MemberId } from "../../base/ids.ts";
+import type { LogIndex, MemberId, Term } from "../../base/ids.ts";
 import { majorityOf } from "../../member/raft/quorum.ts";
 import { BuildError, RunBuilder } from "../../cluster/timeline/classic_scenarios/run_builder.ts";
 import type { SimRun } from "../../cluster/timeline/run.ts";
 import type { Future, Step } from "./question.ts";
 import type { LogPosition } from "../../member/raft/log_position.ts";
+import { Prng } from "../../base/prng.ts";
+import { areLinked, canCommit, workingLeaderIn } from "../../cluster/facts/cluster_facts.ts";
+import { withStopped } from "../../cluster/facts/outlook.ts";
+import { factsOfSim } from "../../cluster/sim/cluster_reader.ts";
+import { SteeredTimers } from "./steered_timers.ts";
 
-/**
- * Several campaigns may be needed: members reject votes for an election timeout after hearing from a leader.
- */
-const CAMPAIGNS_MAX = 12;
+/** A future waits for each step for this many of the longest election timeouts and round trips. */
+const PATIENCE = 15;
 
 export class FuturePlay {
   readonly #fromMs: number;
   readonly #builder: RunBuilder;
   readonly #steps: { readonly step: Step; readonly atMs: number }[] = [];
 
-  constructor(run: SimRun) {
+  readonly #timers: SteeredTimers;
+  /** The member that is to win every election. */
+  #favourite: MemberId | null = null;
+
+  /** @param trial 0 keeps the timeouts that are running. Any other number draws them again. */
+  constructor(run: SimRun, trial = 0) {
     this.#fromMs = run.nowMs;
     this.#builder = new RunBuilder(run.branch());
-    this.#builder.hold(this.#builder.all);
+    this.#timers = new SteeredTimers(this.run);
+    this.#timers.draw(new Prng(trial), { isHeldOnly: trial === 0 });
   }
 
   get run(): SimRun {
@@ -29,11 +38,12 @@ export class FuturePlay {
   }
 
   end(): Future {
-    return { run: this.run.at(this.#fromMs), steps: this.#steps };
+    return { run: this.run.at(this.#fromMs), steps: this.#steps.toSorted((a, b) => a.atMs - b.atMs) };
   }
 
   /** Makes the candidate win with these voters, restarting and reconnecting them as needed. */
   elect(candidate: MemberId, voters: readonly MemberId[]): void {
+    this.#favourite = candidate;
     // A leader does not campaign, so the candidate too begins as a follower.
     for (const id of this.#leaders()) this.stop(id);
     this.#bringBack(candidate);
@@ -41,16 +51,9 @@ export class FuturePlay {
     const needed = this.#chooseVoters(candidate, voters);
     for (const id of needed) this.#bringBack(id);
     this.#connect(candidate, needed);
-    const number = this.#numberOf(candidate);
-    const { electionTicks, tickMs } = this.run.sim.timing.timers;
-    for (let count = 0; count < CAMPAIGNS_MAX && !this.#builder.leads(number); count++) {
-      this.#builder.elect(number);
-      // The result is known within one election timeout.
-      for (let ms = 0; ms < electionTicks * tickMs && !this.#builder.leads(number); ms++) {
-        this.#builder.wait(1);
-      }
-    }
-    this.#builder.until("it leads", () => this.#builder.leads(number));
+    this.#steer();
+    this.#until("a member leads", () => this.#leaders().length > 0);
+    if (!this.#leaders().includes(candidate)) throw new BuildError("another member was elected");
     this.#noteElection(candidate);
   }
 
@@ -58,9 +61,10 @@ export class FuturePlay {
   replace(leader: MemberId, { index, term }: LogPosition): void {
     const number = this.#numberOf(leader);
     const from = this.#builder.view(number).lastIndex;
+    this.#favourite = leader;
     for (const id of this.#running()) this.#connect(leader, [id]);
     if (this.run.plan.rules === "paper") this.#builder.put(number, "x", "new");
-    this.#builder.until("the entry is replaced", () => {
+    this.#until("the entry is replaced", () => {
       const { commit, log } = this.#builder.view(number);
       const isNew = log.some((cell) =>
         cell.index >= Math.min(index, from) && cell.index <= commit && cell.term > term
@@ -77,9 +81,8 @@ export class FuturePlay {
     const stepCount = this.#steps.length;
     try {
       for (const id of members) this.#bringBack(id);
-      this.#builder.hold(members.map((id) => this.#numberOf(id)));
       this.#connect(leader, members);
-      this.#builder.until(
+      this.#until(
         "they give it up",
         () =>
           members.every((id) =>
@@ -102,11 +105,8 @@ export class FuturePlay {
     for (const id of writers) {
       if (running().length < majorityOf(this.#builder.all.length)) this.#bringBack(id);
     }
-    const { network } = this.run.sim;
-    const reached = (id: MemberId) =>
-      running().filter((to) => !network.isCut(id, to) && !network.isCut(to, id));
-    const leader = this.#leaders().find((id) => writers.includes(id));
-    if (leader !== undefined && reached(leader).length >= majorityOf(this.#builder.all.length)) return;
+    const others = this.run.sim.ids.filter((id) => !writers.includes(id));
+    if (workingLeaderIn(withStopped(factsOfSim(this.run.sim), others)) !== null) return;
     for (const id of running()) this.#connect(id, running());
   }
 
@@ -130,24 +130,34 @@ export class FuturePlay {
 
   /** Waits for one of these members to lead, then commits a write through it. */
   write(through: readonly MemberId[]): void {
-    this.#builder.release();
-    const leader = (): MemberId | undefined => {
-      const ids = this.#leaders().filter((id) => through.includes(id));
-      return ids.toSorted((a, b) => this.#viewOf(b).term - this.#viewOf(a).term)[0];
-    };
-    const before = leader();
-    this.#builder.until("a member leads", () => leader() !== undefined);
-    const id = leader()!;
-    if (before !== id) this.note({ kind: "leads", member: id, term: this.#viewOf(id).term });
-    const { lastIndex } = this.#viewOf(id);
-    this.#builder.put(this.#numberOf(id), "x", "new");
-    this.#builder.until("the write is committed", () => this.#viewOf(id).commit > lastIndex);
-    this.note({ kind: "writes", member: id, index: this.#viewOf(id).commit });
+    this.#favourite = null;
+    const { sim } = this.run, memberOf = (id: MemberId) => sim.member(id).member;
+    const termsBefore = new Map(this.#leaders().map((id) => [id, memberOf(id)!.term]));
+    // A leader can be replaced before it commits, and the client then writes again.
+    let sent = null as {
+      readonly member: MemberId;
+      readonly term: Term;
+      readonly index: LogIndex;
+      readonly atMs: number;
+    } | null;
+    this.#until("a write is committed", () => {
+      const asked = sent && memberOf(sent.member);
+      if (asked?.leads && asked.term === sent!.term && asked.commit >= sent!.index) return true;
+      const isNew = (id: MemberId) => through.includes(id) && memberOf(id)!.term > (sent?.term ?? 0);
+      const member = this.#leaders().filter(isNew).find((id) => canCommit(factsOfSim(sim), id));
+      if (member === undefined) return false;
+      const { term, lastIndex } = memberOf(member)!;
+      sent = { member, term, index: lastIndex + 1, atMs: this.run.nowMs };
+      this.#builder.put(this.#numberOf(member), "x", "new");
+      return false;
+    });
+    const { member, term, atMs } = sent!;
+    if (termsBefore.get(member) !== term) this.#noteAt(atMs, { kind: "leads", member, term });
+    this.note({ kind: "writes", member, index: this.#viewOf(member).commit });
   }
 
   /** Sends a write, and checks that it does not commit within the request timeout. */
   expectWriteTimeout(): void {
-    this.#builder.release();
     const { requestTimeoutTicks, tickMs } = this.run.sim.timing.timers;
     const commit = (): number => Math.max(0, ...this.#running().map((id) => this.#viewOf(id).commit));
     // Entries from before the stop may still be committed.
@@ -188,9 +198,10 @@ export class FuturePlay {
 
   /** Picks the candidate and enough voters for a quorum, preferring those already running and connected. */
   #chooseVoters(candidate: MemberId, voters: readonly MemberId[]): readonly MemberId[] {
+    const facts = factsOfSim(this.run.sim);
     const effort = (id: MemberId): number => {
       const { state } = this.run.sim.member(id);
-      const isCut = this.run.sim.network.isCut(id, candidate) || this.run.sim.network.isCut(candidate, id);
+      const isCut = !areLinked(facts, id, candidate);
       return (state === "running" ? 0 : state === "paused" ? 2 : 4) + (isCut ? 1 : 0);
     };
     const others = voters.filter((id) => id !== candidate).sort((a, b) => effort(a) - effort(b));
@@ -206,15 +217,14 @@ export class FuturePlay {
       this.note({ kind: "resumes", member });
     } else if (state === "stopped") {
       this.#builder.restart(number);
-      this.#builder.until("it runs", () => this.run.sim.view(member) !== null);
+      this.#until("it runs", () => this.run.sim.view(member) !== null);
       this.note({ kind: "starts", member });
     }
   }
 
   #connect(member: MemberId, others: readonly MemberId[]): void {
-    const { network } = this.run.sim;
-    const isCut = others.some((other) => network.isCut(member, other) || network.isCut(other, member));
-    if (!isCut) return;
+    const facts = factsOfSim(this.run.sim);
+    if (others.every((other) => areLinked(facts, member, other))) return;
     this.#builder.heal();
     this.note({ kind: "linksHeal" });
   }
@@ -237,6 +247,33 @@ export class FuturePlay {
     if (lost.size > 0) this.note({ kind: "appendsLost", to: [...lost].sort() });
   }
 
+  /** @throws BuildError if it takes too long. */
+  #until(what: string, holds: () => boolean): void {
+    const { run } = this, limitMs = run.nowMs + patienceMsOf(run);
+    do {
+      if (run.nowMs >= limitMs || run.violation !== null) throw new BuildError(`waited in vain: ${what}`);
+      run.advanceTo(run.nowMs + 1);
+      this.#steer();
+    } while (!holds());
+  }
+
+  #steer(): void {
+    const favourite = this.#favourite;
+    if (favourite === null) return;
+    this.#timers.favour(favourite);
+    for (const { order, event } of this.run.sim.planned()) {
+      if (event.kind !== "frame") continue;
+      const { from, to } = event, { kind } = event.frame.read();
+      const rival = kind === "vote" || kind === "preVote" ? from : kind === "voteReply" ? to : favourite;
+      if (rival === favourite || !this.#running().includes(to)) continue;
+      this.#builder.act({ kind: "frame", order, from, to, fate: "drop" });
+      const isNoted = this.#steps.some(({ step }) =>
+        step.kind === "campaignsInVain" && step.member === rival
+      );
+      if (!isNoted) this.note({ kind: "campaignsInVain", member: rival });
+    }
+  }
+
   #leaders(): readonly MemberId[] {
     return this.#running().filter((id) => this.run.sim.member(id).member!.leads);
   }
@@ -256,4 +293,15 @@ export class FuturePlay {
   #numberOf(id: MemberId): number {
     return Number(this.run.sim.member(id).info.name.slice("infra".length));
   }
+}
+
+/** How long a future waits for each of its steps. */
+export function patienceMsOf({ sim }: SimRun): number {
+  const { electionTicks: [, longest] } = sim.timing.current;
+  const timeoutMs = longest * Math.max(...sim.ids.map((id) => sim.tickEveryMs(id)));
+  const delayMs = Math.max(
+    ...sim.ids.flatMap((from) => sim.ids.map((to) => sim.network.linkOf(from, to).delayMsMax)),
+  );
+  const diskMs = Math.max(...sim.ids.map((id) => sim.diskFault(id)?.slowMs ?? 0));
+  return 1000 * Math.ceil(PATIENCE * (timeoutMs + 2 * delayMs + diskMs) / 1000);
 }

@@ -28,6 +28,8 @@ export type Step =
   | { readonly kind: "cutOff"; readonly member: MemberId }
   /** Appends on their way are lost. */
   | { readonly kind: "appendsLost"; readonly to: readonly MemberId[] }
+  /** Another member times out first, and its campaign's messages are lost. */
+  | { readonly kind: "campaignsInVain"; readonly member: MemberId }
   | { readonly kind: "campaigns"; readonly member: MemberId; readonly term: Term }
   | { readonly kind: "votes"; readonly candidate: MemberId; readonly voters: readonly MemberId[] }
   | { readonly kind: "leads"; readonly member: MemberId; readonly term: Term }
@@ -116,7 +118,11 @@ export type Because =
     readonly needsLinks: boolean;
     /** The term in which it still leads, without a majority. */
     readonly leadsAloneIn: Term | null;
+    /** Another member could win too, so the timeouts decide. */
+    readonly hasRivals: boolean;
   }
+  /** No quorum is near enough to respond within the longest election timeout. This also answers "stop". */
+  | { readonly kind: "votesTooLate"; readonly timeoutMs: number }
   /** Its log is good enough, but it is down itself, or needs votes of members that are. */
   | { readonly kind: "staysDown"; readonly election: Election }
   /** Too many logs are newer, even if all members run. */
@@ -160,6 +166,16 @@ export type Because =
   | { readonly kind: "membersChange" }
   /** The members lack a rule, or follow other code, so nothing can be proven about them. */
   | { readonly kind: "otherRules" }
+  /** It has the votes, but did not win with the timeouts that were tried. */
+  | { readonly kind: "notElected" }
+  /** A quorum remains, but writes resumed only in some trials, or in none. */
+  | {
+    readonly kind: "trials";
+    readonly left: readonly MemberId[];
+    readonly resumedCount: number;
+    readonly trialCount: number;
+    readonly withinMs: number;
+  }
   | { readonly kind: "notPlayed" };
 
 export type WhatIfAnswer =

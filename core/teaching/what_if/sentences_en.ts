@@ -61,7 +61,7 @@ export const ANSWERS_EN = answerSentences({
     },
     leadsAlready: () => "It is already the leader.",
     noVote: () => "It is not a voter, so it cannot be elected.",
-    hasVotes: ({ election, needsLinks, leadsAloneIn }, nameOf) => {
+    hasVotes: ({ election, needsLinks, leadsAloneIn, hasRivals }, nameOf) => {
       const { own, grantingUp, grantingDown, longerButOlder } = tally(election);
       const votes = `${count(grantingUp.length, "member")} would vote for it.`;
       return [
@@ -79,9 +79,14 @@ export const ANSWERS_EN = answerSentences({
             } more entries, but a lower last term, and terms are compared first.`,
           refusals(election, nameOf),
           grantingDown.length > 0 && isDown(grantingDown, nameOf),
+          hasRivals && "It also needs luck: another member can time out first, and win.",
         ),
       ];
     },
+    votesTooLate: ({ timeoutMs }) => [
+      "Votes arrive too late.",
+      `The round trip to a quorum takes longer than the longest election timeout, ${timeoutMs} ms. A candidate starts over before its votes are back.`,
+    ],
     staysDown: ({ election }, nameOf) => {
       const { own, granting, grantingUp, grantingDown } = tally(election);
       const needs = `It needs ${election.needed} of ${election.ballots.length} votes.`;
@@ -139,6 +144,16 @@ export const ANSWERS_EN = answerSentences({
     inSnapshot: () => "Another member has compacted this index, so the term of its entry is unknown.",
     membersChange: () => "A membership change is in progress.",
     otherRules: () => "No example was found, but these members break Raft's rules, so there is no proof.",
+    notElected: () => "It has the votes, but with this cluster's timing it did not win in the simulator.",
+    trials: ({ left, resumedCount, trialCount, withinMs }, nameOf) => [
+      resumedCount > 0 ? "It depends on luck." : "A quorum remains, but no write committed in the simulator.",
+      sentences(
+        `${list(left, nameOf)} would form a quorum.`,
+        `With this cluster's timing, a write committed within ${withinMs / 1000} s in ${resumedCount} of ${
+          count(trialCount, "trial")
+        }.`,
+      ),
+    ],
     notPlayed: () => "The logs allow it, but the simulator could not reproduce it.",
   },
   steps: {
@@ -148,6 +163,8 @@ export const ANSWERS_EN = answerSentences({
     linksHeal: () => "The partition heals.",
     cutOff: ({ member }, nameOf) => `A partition isolates ${nameOf(member)}.`,
     appendsLost: ({ to }, nameOf) => `Entries on their way to ${list(to, nameOf)} are lost.`,
+    campaignsInVain: ({ member }, nameOf) =>
+      `${nameOf(member)} campaigns, but its vote requests or their replies are lost.`,
     campaigns: ({ member, term }, nameOf) => `${nameOf(member)} times out and campaigns in term ${term}.`,
     votes: ({ voters }, nameOf) => `${list(voters, nameOf)} ${voters.length === 1 ? "votes" : "vote"} yes.`,
     leads: ({ member, term }, nameOf) => `${nameOf(member)} is elected in term ${term}.`,

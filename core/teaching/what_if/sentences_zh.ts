@@ -59,7 +59,7 @@ export const ANSWERS_ZH = answerSentences({
     },
     leadsAlready: () => "它已经是领导者。",
     noVote: () => "它没有投票权，不能成为领导者。",
-    hasVotes: ({ election, needsLinks, leadsAloneIn }, nameOf) => {
+    hasVotes: ({ election, needsLinks, leadsAloneIn, hasRivals }, nameOf) => {
       const { own, grantingUp, grantingDown, longerButOlder } = tally(election);
       return [
         `${needsLinks ? "网络恢复之后，" : ""}${grantingUp.length} 个成员会投票给它。`,
@@ -74,9 +74,14 @@ export const ANSWERS_ZH = answerSentences({
             `${list(longerButOlder, nameOf)} 的日志更长，但最后一条的任期更小，而任期先于长度。`,
           refusals(election, nameOf),
           grantingDown.length > 0 && `${list(grantingDown, nameOf)} 没有在运行。`,
+          hasRivals && "这还要看运气：别的成员可能先超时并当选。",
         ),
       ];
     },
+    votesTooLate: ({ timeoutMs }) => [
+      "选票来得太晚。",
+      `到多数派的往返时间比最长的选举超时（${timeoutMs} ms）还长。选票还没回来，候选者就重新发起选举了。`,
+    ],
     staysDown: ({ election }, nameOf) => {
       const { own, granting, grantingUp, grantingDown } = tally(election);
       return [
@@ -130,6 +135,13 @@ export const ANSWERS_ZH = answerSentences({
     inSnapshot: () => "有的成员只在快照里存有这个位置，而快照看不出这一条的任期。",
     membersChange: () => "成员列表正在变更。",
     otherRules: () => "没有找到这样的情形。这些成员没有遵守 Raft 的全部规则，所以无法证明。",
+    notElected: () => "它的票数够，但按这个集群的时间参数，它在模拟中没有当选。",
+    trials: ({ left, resumedCount, trialCount, withinMs }, nameOf) => [
+      resumedCount > 0 ? "这要看运气。" : "多数派还在，但模拟中没有写入能提交。",
+      `${list(left, nameOf)} 构成多数。按这个集群的时间参数模拟 ${trialCount} 次，有 ${resumedCount} 次在 ${
+        withinMs / 1000
+      } 秒内提交了写入。`,
+    ],
     notPlayed: () => "从日志看有可能，但模拟器没有演示出来。",
   },
   steps: {
@@ -139,6 +151,7 @@ export const ANSWERS_ZH = answerSentences({
     linksHeal: () => "网络恢复。",
     cutOff: ({ member }, nameOf) => `网络把 ${nameOf(member)} 隔离开。`,
     appendsLost: ({ to }, nameOf) => `发往 ${list(to, nameOf)} 的条目在途中丢失。`,
+    campaignsInVain: ({ member }, nameOf) => `${nameOf(member)} 发起选举，但它的投票请求或回复丢失了。`,
     campaigns: ({ member, term }, nameOf) => `${nameOf(member)} 选举超时，请求任期 ${term} 的投票。`,
     votes: ({ voters }, nameOf) => `${list(voters, nameOf)} 投票给它。`,
     leads: ({ member, term }, nameOf) => `${nameOf(member)} 成为任期 ${term} 的领导者。`,

@@ -1,0 +1,58 @@
+// Chooses the election timeouts of a simulated future. Every choice is one that the members could have drawn.
+
+import type { MemberId } from "../../base/ids.ts";
+import type { Prng } from "../../base/prng.ts";
+import type { SimRun } from "../../cluster/timeline/run.ts";
+import type { MemberView } from "../../member/view/view.ts";
+
+export class SteeredTimers {
+  readonly #run: SimRun;
+  readonly #shortest: number;
+  readonly #longest: number;
+  /** A scenario can hold a timer beyond any timeout. Such a timer starts with the future, at this many ticks. */
+  readonly #starts = new Map<MemberId, number>();
+
+  constructor(run: SimRun) {
+    this.#run = run;
+    [this.#shortest, this.#longest] = run.sim.timing.current.electionTicks;
+    for (const { id, timer } of this.#waiting()) {
+      if (timer.deadlineTicks > this.#longest) this.#starts.set(id, timer.elapsedTicks);
+    }
+  }
+
+  /** @param isHeldOnly leaves alone the timeouts that the members have drawn themselves. */
+  draw(prng: Prng, { isHeldOnly }: { readonly isHeldOnly: boolean }): void {
+    for (const view of this.#waiting()) {
+      if (isHeldOnly && !this.#starts.has(view.id)) continue;
+      this.#pin(view, this.#startOf(view) + prng.between(this.#shortest, this.#longest));
+    }
+  }
+
+  /** Gives this member the shortest timeout that can win, and all others the longest. Call it as time passes. */
+  favour(candidate: MemberId): void {
+    const waiting = this.#waiting();
+    // With CheckQuorum, a voter ignores candidates until its leader has been silent for the shortest timeout.
+    const leases = waiting.filter(({ id, leader }) => id !== candidate && leader !== null)
+      .map(({ timer }) => this.#shortest - timer.elapsedTicks);
+    const leaseTicks = this.#run.sim.plan.rules.checkQuorum ? Math.max(0, ...leases) : 0;
+    for (const view of waiting) {
+      const canOutlastLeases = leaseTicks > 0 && view.timer.elapsedTicks + leaseTicks < this.#longest;
+      const own = canOutlastLeases ? this.#longest : this.#shortest;
+      this.#pin(view, view.id === candidate ? own : this.#startOf(view) + this.#longest);
+    }
+  }
+
+  #startOf({ id, timer }: MemberView): number {
+    if (timer.elapsedTicks < (this.#starts.get(id) ?? 0)) this.#starts.delete(id);
+    return this.#starts.get(id) ?? 0;
+  }
+
+  /** A student's algorithm can have timers of its own, which stay as they are. */
+  #pin({ id, timer }: MemberView, deadlineTicks: number): void {
+    if (timer.deadlineTicks !== deadlineTicks) this.#run.act({ kind: "pin", member: id, deadlineTicks });
+  }
+
+  #waiting(): readonly MemberView[] {
+    return this.#run.sim.views().filter(({ role }) => role !== "leader" && role !== "learner");
+  }
+}
