@@ -16,6 +16,7 @@ export const NIGHTLY: readonly string[] = [
   "extras/write_raft/tests/write_raft_page_e2e_test.ts",
   "tests/attach/attach_addresses_e2e_test.ts",
   "tests/attach/attach_e2e_test.ts",
+  "tests/attach/failovers/every_failover_slow_test.ts",
   "tests/command/file_errors_e2e_test.ts",
   "tests/command/first_run_e2e_test.ts",
   "tests/command/laptop_e2e_test.ts",

@@ -11,6 +11,7 @@ import { readRunQuery, runQuery, stateQuery } from "#workers/share/run_link.ts";
 import { whySimulatorOnly } from "#workers/tools/run/simulator_only.ts";
 import { put } from "../core/cluster/account/random_run.ts";
 import { frameOf, newRun } from "../web/stage/staged_runs.ts";
+import { timingChangeOf } from "#core/cluster/frame/reading.ts";
 
 const set = (run: SimRun, settings: Partial<ClusterTiming>) => run.act({ kind: "timing", settings });
 const pass = (run: SimRun, ms: number) => run.advanceTo(run.nowMs + ms);
@@ -173,7 +174,7 @@ Deno.test("a cluster that is set back has no changed timing", () => {
 
   set(run, plannedTiming(run.plan));
 
-  assert.equal(frameOf(run).timing, undefined);
+  assert.equal(timingChangeOf(frameOf(run)), undefined);
   assert.deepEqual(traffic(run), { delays: [9, 15], lostPercent: 10 });
 });
 

@@ -191,6 +191,8 @@ export interface ClusterFrame {
     /** A translated sentence and its detail, where the members report too little for the usual headline. */
     readonly headline?: readonly string[];
     readonly quorum?: ReportedQuorum;
+    /** The cluster by replies that held at one moment. The usual headline describes this one. */
+    readonly agreed?: ClusterFrame;
   };
   /** Set for a rebuilt moment of the past; undefined for the present. */
   readonly past?: ReplayNote;

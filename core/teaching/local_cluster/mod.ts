@@ -2,25 +2,27 @@
 
 import type { MemberId } from "../../base/ids.ts";
 import type { Reason } from "../../base/reason.ts";
-import { linkState } from "../../cluster/network/links.ts";
 import type { LocalStatus } from "../../cluster/local_status.ts";
-import { countVoters, hasMajority, startWay, type Voter } from "../../etcd/diagnosis/majority.ts";
+import { countVoters, startWay, type Voter } from "../../etcd/diagnosis/majority.ts";
 import { SAY } from "../../etcd/diagnosis/sentences.ts";
+import { areLinked, contactsOf, reachesQuorum } from "../../cluster/facts/cluster_facts.ts";
 
 /** Empty if some voter reaches a majority, or if members that were added by hand may make one. */
 export function diagnoseMajority({ members, cuts, wiped, unmanaged }: LocalStatus): readonly Reason[] {
   const voters = members.filter(({ isLearner }) => !isLearner);
-  const views = voters.filter(({ running, paused }) => running && !paused).map(({ name: viewer }) =>
-    voters.map(({ name, running, paused }): Voter => {
-      const isCut = linkState(cuts, viewer as MemberId, name as MemberId) !== "open";
-      return {
-        name,
-        state: isCut || paused || wiped.includes(name) ? "unreachable" : running ? "up" : "stopped",
-      };
-    })
-  );
-  const upCount = (view: readonly Voter[]) => view.filter(({ state }) => state === "up").length;
-  const [best] = views.sort((a, b) => upCount(b) - upCount(a));
-  if (best === undefined || hasMajority(best) || unmanaged.length > 0) return [];
+  const facts = {
+    members: voters.map(({ name, running, paused }) => ({ id: name as MemberId, isUp: running && !paused })),
+    config: { voters: voters.map(({ name }) => name as MemberId), votersOutgoing: [] },
+    cuts,
+  };
+  const contactCount = (id: MemberId) => contactsOf(facts, id).length;
+  const viewer = facts.config.voters.toSorted((a, b) => contactCount(b) - contactCount(a))[0];
+  if (!viewer || contactCount(viewer) === 0 || reachesQuorum(facts, viewer) || unmanaged.length > 0) {
+    return [];
+  }
+  const best = voters.map(({ name, running, paused }): Voter => {
+    const isOutOfReach = !areLinked(facts, viewer, name as MemberId) || paused || wiped.includes(name);
+    return { name, state: isOutOfReach ? "unreachable" : running ? "up" : "stopped" };
+  });
   return [SAY.clusterWaits(countVoters(best)), ...startWay(best)?.sentences ?? []];
 }

@@ -5,7 +5,7 @@ import { AttachActions } from "./attach_actions.ts";
 import { untrack } from "svelte";
 import { afterIntro } from "#web/watch/layout/after_intro.svelte.ts";
 import { AttachedCluster } from "./stage/attached_cluster.ts";
-import { attachedFrame } from "./stage/attached_frame.ts";
+import { agreedFrame, attachedFrame } from "./stage/attached_frame.ts";
 import { requestAt } from "./stage/gateway_requests.ts";
 import { observedHeadline } from "./stage/observed_headline.ts";
 import { observedQuorum } from "./stage/observed_quorum.ts";
@@ -32,6 +32,7 @@ function frameIn(language: Language): ClusterFrame {
   return attachedFrame(attachment, text, {
     headline: observedHeadline(attachment, text, language) ?? undefined,
     quorum: observedQuorum(attachment, text),
+    agreed: agreedFrame(attachment),
   });
 }
 

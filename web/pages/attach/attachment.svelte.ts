@@ -3,7 +3,7 @@
 
 import { createContext } from "svelte";
 import { Adviser } from "./advice/adviser.svelte.ts";
-import { situationOf } from "./advice/situation.ts";
+import { type Reading, situationOf } from "./advice/situation.ts";
 import { EndpointWatch, POLL_INTERVAL_MS, type TraceNews } from "./connection/endpoint_watch.svelte.ts";
 import { type Endpoint, ENDPOINT_COUNT_MAX, isNamedHost, readEndpoints } from "./connection/endpoints.ts";
 import type { Json, RequestResult } from "./connection/gateway.ts";
@@ -18,10 +18,10 @@ import { type Login, type LoginProblem, loginProblemOf } from "./connection/logi
 import {
   advertisedEndpoints,
   type AttachedNode,
-  countVoters,
   type Leadership,
-  leadershipOf,
   nodesOf,
+  type Standing,
+  standingOf,
 } from "./connection/attached_nodes.ts";
 import { type EventEntry, nodeNameOf, type ObservedEvent } from "./events/observed_events.ts";
 import { FollowedWrite, type TracedLog } from "./events/followed_write.ts";
@@ -30,6 +30,7 @@ import { decimalOf, type HexId, type ListedMember, readMembers } from "./connect
 import type { Ballot } from "./connection/trace_watch.svelte.ts";
 import { EventSequencer } from "./events/event_sequencer.ts";
 import { type AlignedReport, isTrace, type Report, ReportAligner } from "./connection/report_aligner.ts";
+import { AgreedReplies } from "./connection/agreed_replies.ts";
 
 const MEMBERS_EVERY_MS = 1_000;
 const TRACE_INTERVAL_MS = 100;
@@ -67,10 +68,12 @@ export class Attachment {
    * The selected side pane. While it is null, the page shows the advice if there is any, or else the keys.
    */
   pane: "keys" | "leases" | "members" | "duties" | null = $state(null);
+  /** The newest replies that held at one moment. Every sentence about the present rests on them. */
+  #replies: readonly Reading[] = $state.raw([]);
   readonly adviser: Adviser = new Adviser(() =>
     situationOf({
       listed: this.members ?? [],
-      readings: this.own,
+      readings: this.#replies,
       foreign: this.foreign.map(({ endpoint }) => endpoint),
       user: this.#login?.name ?? null,
       hasRunner: this.control?.isByHand === false,
@@ -93,10 +96,9 @@ export class Attachment {
     this.endpoints.filter((watch) => !this.own.includes(watch)),
   );
   readonly nodes: readonly AttachedNode[] = $derived(nodesOf(this.members, this.own));
-  readonly quorum = $derived(countVoters(this.nodes));
-  readonly leader: Leadership | null = $derived(
-    leadershipOf(this.own.filter(({ answers }) => answers).map(({ status }) => status!), this.quorum.needed),
-  );
+  /** By the newest replies, which may disagree. */
+  readonly leader: Leadership | null = $derived(standingOf(this.members, this.own).leader);
+  readonly agreed: Standing = $derived(standingOf(this.members, this.#replies));
   /** Recent votes, from the members with a trace stream. */
   readonly ballots: readonly Ballot[] = $derived(this.own.flatMap(({ trace }) => trace?.ballots ?? []));
   /** Message rates on links, from the members with a trace stream. */
@@ -122,6 +124,7 @@ export class Attachment {
   #abort = new AbortController();
   #wakeMembers = new AbortController();
   #sequencer = new EventSequencer();
+  #agreement = new AgreedReplies();
   #login: Login | null = null;
   #baseOf: BaseOf = DIRECT;
   /** Oldest first. */
@@ -143,6 +146,7 @@ export class Attachment {
     this.#login = login;
     this.#abort = new AbortController();
     this.#sequencer = new EventSequencer();
+    this.#agreement = new AgreedReplies();
     const { signal } = this.#abort;
     this.endpoints = endpoints.map((endpoint) => this.#watch(endpoint, true, signal));
     void this.#pollMembers(signal);
@@ -187,6 +191,7 @@ export class Attachment {
     this.control = null;
     this.#login = null;
     this.endpoints = [];
+    this.#replies = [];
     this.members = null;
     this.clusterId = null;
     this.events = [];
@@ -305,6 +310,7 @@ export class Attachment {
     if (signal.aborted) return;
     this.clusterId ??= this.endpoints.find(({ answers }) => answers)?.status?.header.clusterId ?? null;
     if (!this.#isEveryoneNamed()) this.#wakeMembers.abort();
+    this.#agree();
     this.#alignReports();
     // Members have no names before the list of members has arrived.
     if (!this.members?.length) return;
@@ -320,6 +326,14 @@ export class Attachment {
       lastHeardMs: (id) => this.own.find(({ status }) => status?.header.memberId === id)?.heardAtMs ?? 0,
     }, Date.now());
     this.events = this.#sequencer.entries;
+  }
+
+  #agree(): void {
+    const { outdated, agreed } = this.#agreement.take(this.own.map(({ reply }) => reply), Date.now());
+    if (agreed !== null) this.#replies = agreed;
+    for (const watch of this.own) {
+      if (outdated.some(({ endpoint }) => endpoint === watch.endpoint)) watch.retry();
+    }
   }
 
   #alignReports(): void {
@@ -444,6 +458,7 @@ export class Attachment {
       this.nowMs = Date.now();
       this.#followRunner();
       this.#followWrites();
+      this.#agree();
       this.#alignReports();
       if (this.#sequencer.isWaiting) this.own.forEach((watch) => watch.retry());
       await pause(NOW_EVERY_MS, signal);

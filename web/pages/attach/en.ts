@@ -181,6 +181,11 @@ export const attachEn = {
       } not respond, and the rest cannot get ${needed} of ${voters} votes or commit a write.`,
     ],
     noLeader: ["No leader.", "Members respond, but none of them is the leader. Writes are blocked."],
+    changing: ["Leadership is changing.", "The members’ responses do not agree yet."],
+    silentLeader: (leader: string, term: number) => [
+      `${leader} does not respond.`,
+      `It was elected in term ${term}. It has stopped, or is unreachable from here.`,
+    ],
     whole: (leader: string, term: number, answering: number, count: number) => [
       `${leader} is the leader in term ${term}.`,
       count === 1

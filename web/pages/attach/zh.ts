@@ -148,6 +148,11 @@ export const attachZh: AttachStrings = {
       `${absent.join("、")} 没有响应，其余成员凑不够 ${needed} 票（共 ${voters} 票），无法提交写入。`,
     ],
     noLeader: ["现在没有领导者。", "成员有响应，但都不是领导者。写入会等待。"],
+    changing: ["领导者正在更替。", "各成员的响应还不一致。"],
+    silentLeader: (
+      leader,
+      term,
+    ) => [`${leader} 没有响应。`, `它在任期 ${term} 当选，现在已停止，或者从这里连不上。`],
     whole: (leader, term, answering, count) => [
       `${leader} 是任期 ${term} 的领导者。`,
       count === 1

@@ -125,7 +125,7 @@ function takeObservation(cluster: KnownCluster, { member, event }: ClusterEvent,
   if (["role", "found", "stillLeads", "noLeader", "leaderUnknown"].includes(verb)) {
     for (const [other, known] of cluster.members) if (other !== id) known.role = "follower";
   }
-  cluster.config = frame.members.find(({ view }) => view !== null)?.view!.config ?? cluster.config;
+  cluster.config = frame.members.find(({ view }) => view !== null)?.view?.config ?? cluster.config;
   if (id === undefined) return;
   if (verb === "found" || verb === "stillLeads") {
     cluster.members.set(id, { role: "leader", term: Number(term), state: "running" });

@@ -10,6 +10,7 @@ import {
   type LocalChange,
   type LocalCommand,
   type LocalStatus,
+  type ProcessStatus,
 } from "#core/cluster/local_status.ts";
 import { siteOf } from "#core/cluster/sites/sites.ts";
 import { findLagging } from "../../deno/diagnosis/lagging.ts";
@@ -38,6 +39,8 @@ export class ClusterOperator {
   readonly procfileLinks: ProcfileLinks | null;
   readonly #watch: MembershipWatch;
   #isChanging = false;
+  /** A new member that has its ports, and that the cluster has not accepted yet. The status leaves it out. */
+  #proposed: string | null = null;
   #onRemoved: (name: string) => void = () => {};
 
   constructor(cluster: LocalCluster) {
@@ -55,7 +58,7 @@ export class ClusterOperator {
     const leader =
       [...awake.map(({ name }) => name), ...unmanaged].find((name) => name === this.#watch.leader) ?? null;
     const wiped = members.filter((member) => this.wiped.has(member)).map(({ name }) => name);
-    const known = { ...status, leader, nextName, wiped, unmanaged };
+    const known = { ...withoutMember(status, this.#proposed), leader, nextName, wiped, unmanaged };
     return this.procfileLinks?.complete(known) ?? known;
   }
 
@@ -156,6 +159,7 @@ export class ClusterOperator {
       else await this.#removeOrPromote(change.kind, change.member, options);
     } finally {
       this.#isChanging = false;
+      this.#proposed = null;
     }
     await this.refresh();
   }
@@ -169,11 +173,13 @@ export class ClusterOperator {
     const name = cluster.vacancies().find(({ peerUrl }) => awaited.includes(peerUrl))?.name;
     const { layout } = network;
     const member = await cluster.reserve({ name, site, isLearner: learner });
+    this.#proposed = member.name;
     network.copyFaults(this.#neighbourOf(member).name, member.name);
     try {
       const flags = await addToMembership(cluster, member, options);
       this.#watch.save();
       cluster.startMember(member.name, flags);
+      this.#proposed = null;
     } catch (error) {
       await cluster.release(member.name);
       network.layout = layout;
@@ -215,6 +221,18 @@ export class ClusterOperator {
     // A removed leader does not hand over, and requests that are forwarded to it are lost.
     if (wasLeader) await this.waitForLeader(options);
   }
+}
+
+function withoutMember(status: ProcessStatus, name: string | null): ProcessStatus {
+  const isOfOthers = ({ from, to }: { readonly from: string; readonly to: string }) =>
+    from !== name && to !== name;
+  const members = status.members.filter((member) => member.name !== name);
+  return {
+    ...status,
+    members,
+    cuts: status.cuts.filter(isOfOthers),
+    delays: status.delays.filter(isOfOthers),
+  };
 }
 
 /** Repairs are always allowed. */

@@ -75,12 +75,17 @@ export function availabilityAdvice(
     const unasked = absent.filter(isHealthUnknown);
     const surplus = working.length + unasked.length - quorum;
     const laggingCount = laggingVoters(situation, rounds).length;
-    const tolerated = surplus < 0 ? surplus : Math.max(0, surplus - laggingCount);
+    // During an election, voters respond without following a leader.
+    const respondingCount = [...working, ...absent].filter((one) =>
+      isAnswering(one) || isHealthUnknown(one)
+    ).length;
+    const tolerated = Math.min(respondingCount - quorum, Math.max(0, surplus - laggingCount));
     const spare = silent.every(({ isLearner }) => isLearner) ? null : tolerated;
     duties.push({ kind: "down", names: labelsOf(silent), spare, steps: stepsToReach(situation, silent) });
   }
   const cutOff = [
-    ...answering.filter(({ status }) => status.leader === null),
+    // A member that has given up on a silent leader may be the first to have noticed its crash.
+    ...answering.filter(({ status }) => status.leader === null && !silent.some(({ id }) => id === leader)),
     ...stalledMembers(situation, history),
   ];
   if (cutOff.length > 0) {

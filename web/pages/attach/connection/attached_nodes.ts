@@ -6,6 +6,9 @@ import { type Endpoint, hostOf, readEndpoint } from "./endpoints.ts";
 import type { NoResponse, Refused } from "./gateway.ts";
 import { isAccessDenied } from "./login.ts";
 import type { HexId, ListedMember, Status } from "./responses.ts";
+import type { MemberId } from "#core/base/ids.ts";
+import type { ClusterFacts } from "#core/cluster/facts/cluster_facts.ts";
+import type { LinkCut } from "#core/cluster/network/links.ts";
 
 /** The state of an endpoint, as a plain value. */
 export interface EndpointReading {
@@ -154,6 +157,47 @@ export function leadershipOf(statuses: readonly Status[], quorum: number): Leade
     status.term > term || status.header.memberId === id || (!isNamedByVoter && !status.isLearner)
   );
   return isOver ? null : newest;
+}
+
+/** What a set of replies says of a cluster. */
+export interface Standing {
+  readonly nodes: readonly AttachedNode[];
+  readonly statuses: readonly Status[];
+  readonly leader: Leadership | null;
+  /** The replies prove neither that there is a leader, nor that there is none. */
+  readonly isChanging: boolean;
+}
+
+export function standingOf(
+  members: readonly ListedMember[] | null,
+  readings: readonly EndpointReading[],
+): Standing {
+  const nodes = nodesOf(members, readings);
+  const statuses = readings.flatMap(({ answers, status }) => answers ? [status!] : []);
+  const leader = leadershipOf(statuses, countVoters(nodes).needed);
+  const askedAgain = readings.flatMap(({ answers, error, status }) =>
+    !answers && !error && status ? status.header.memberId : []
+  );
+  const isChanging = leader === null
+    ? askedAgain.length > 0 || statuses.some((status) => status.leader === status.header.memberId)
+    : askedAgain.includes(leader.id);
+  return { nodes, statuses, leader, isChanging };
+}
+
+/**
+ * The listed members and the known cuts, which name their members.
+ * @param isUp a silent member may be silent only to this page, so the caller decides what that proves.
+ */
+export function factsOfNodes(
+  { nodes, cuts = [] }: {
+    readonly nodes: readonly AttachedNode[];
+    readonly cuts?: readonly LinkCut[] | undefined;
+  },
+  isUp: (node: AttachedNode) => boolean,
+): ClusterFacts {
+  const members = nodes.filter(({ id, isLearner }) => id !== null && !isLearner)
+    .map((node) => ({ id: node.name as MemberId, isUp: isUp(node) }));
+  return { members, config: { voters: members.map(({ id }) => id), votersOutgoing: [] }, cuts };
 }
 
 /** Voters, how many of them make a quorum, and how many answer. */

@@ -10,6 +10,7 @@ import { type HexId, readStatus, type Status } from "./responses.ts";
 import { type Ballot, TraceWatch } from "./trace_watch.svelte.ts";
 import type { TraceLine, ViewSummary } from "#core/member/view/trace_line.ts";
 import { discardedEntries, type EntryRange } from "./discarded_entries.ts";
+import { positionOf } from "./agreed_replies.ts";
 
 /** Polling interval of a member that answers. */
 export const POLL_INTERVAL_MS = 500;
@@ -62,6 +63,8 @@ export class EndpointWatch {
   /** When the last poll ended, and when a poll or the trace last brought anything. */
   polledAtMs = 0;
   heardAtMs = 0;
+  #askedAtMs = 0;
+  #changedAtMs = 0;
   readonly #end = new AbortController();
   /** Aborts when this watch is closed, or all of them. */
   readonly #signal: AbortSignal;
@@ -99,6 +102,13 @@ export class EndpointWatch {
     return this.error === null && this.status !== null;
   }
 
+  /** The present state, as a value that later polls leave alone. */
+  get reply() {
+    const { endpoint, status, error, answers, figures, isBalanced, release } = this;
+    const times = { askedAtMs: this.#askedAtMs, changedAtMs: this.#changedAtMs };
+    return { endpoint, status, error, answers, figures, isBalanced, release, ...times };
+  }
+
   /** Stops polling. */
   close(): void {
     this.#end.abort();
@@ -122,14 +132,18 @@ export class EndpointWatch {
 
   async #pollStatus(): Promise<void> {
     while (!this.#signal.aborted) {
-      const beganMs = performance.now();
+      const beganMs = performance.now(), askedAtMs = Date.now();
       const result = await this.gateway.ask("/v3/maintenance/status", {}, STATUS_MS_MAX);
       this.answerMs = performance.now() - beganMs;
       if (this.#signal.aborted) return;
+      const before = this.polledAtMs === 0 ? null : positionOf(this);
       this.#recordStatus(result);
+      this.#askedAtMs = askedAtMs;
+      if (positionOf(this) !== before) this.#changedAtMs = this.polledAtMs;
       if (this.answers && this.release === null) await this.#fetchRelease();
-      this.#onUpdate();
+      // The update may ask for the next poll at once.
       this.#wake = new AbortController();
+      this.#onUpdate();
       const ms = this.answers ? POLL_INTERVAL_MS : this.#backoff.next();
       await pause(ms, AbortSignal.any([this.#signal, this.#wake.signal]));
     }

@@ -3,10 +3,10 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import { STORM_COUNT_MIN } from "#core/cluster/account/storms.ts";
-import { linkState } from "#core/cluster/network/links.ts";
-import { countVoters, type Leadership } from "../connection/attached_nodes.ts";
+import { factsOfNodes, type Leadership } from "../connection/attached_nodes.ts";
 import type { HexId, Status } from "../connection/responses.ts";
 import type { ObservedEvent, Reading } from "./observed_events.ts";
+import { reachesQuorum } from "#core/cluster/facts/cluster_facts.ts";
 
 export interface TimedReading extends Reading {
   /** Of the members that respond. */
@@ -102,10 +102,7 @@ export class LeaderlessClock {
   }
 }
 
-/** Cuts name their members. */
-function isCutOff({ id }: Leadership, { nodes, cuts = [] }: Reading): boolean {
-  const own = nodes.find((node) => node.id === id)?.name as MemberId;
-  const voters = nodes.filter((node) => node.id !== null && !node.isLearner);
-  const reached = voters.filter(({ name }) => linkState(cuts, own, name as MemberId) === "open");
-  return reached.length < countVoters(nodes).needed;
+function isCutOff({ id }: Leadership, reading: Reading): boolean {
+  const own = reading.nodes.find((node) => node.id === id)?.name as MemberId | undefined;
+  return own !== undefined && !reachesQuorum(factsOfNodes(reading, () => true), own);
 }

@@ -18,37 +18,71 @@ import { plannedTiming } from "#core/cluster/timing.ts";
 export function attachedFrame(
   attachment: Attachment,
   text: AttachStrings,
-  said: Pick<NonNullable<ClusterFrame["reported"]>, "headline" | "quorum"> = {},
+  said: Pick<NonNullable<ClusterFrame["reported"]>, "headline" | "quorum" | "agreed"> = {},
 ): ClusterFrame {
   const { nodes, leader, nowMs } = attachment;
+  const members = nodes.map((node): HostedMember => {
+    const reports = { watch: attachment.of(node), aligned: attachment.reports.get(node.key) };
+    return {
+      ...hosted(node, viewOf(node, attachment)),
+      keptEntries: attachment.keptEntries.of(node.key),
+      report: withKnownCause(reportOf(node, reports, { nowMs, text }), causeOf(node, attachment, text)),
+    };
+  });
+  return frameOf(attachment, members, {
+    hasLeader: leader !== null,
+
+    ...said,
+  });
+}
+
+/** The roles and terms of the agreed replies. The picture has newer reports, which can be of different moments. */
+export function agreedFrame(attachment: Attachment): ClusterFrame {
+  const { nodes, statuses, leader } = attachment.agreed;
+  const members = nodes.map((node) => {
+    const status = statuses.find(({ header }) => header.memberId === node.id);
+    return hosted(
+      node,
+      status ? { ...blankView(node, nodes), role: reportedRole(node, status), term: status.term } : null,
+    );
+  });
+  return frameOf(attachment, members, { hasLeader: leader !== null });
+}
+
+function frameOf(
+  { control }: Attachment,
+  members: readonly HostedMember[],
+  reported: NonNullable<ClusterFrame["reported"]>,
+): ClusterFrame {
+  const plan = { size: members.length, profile: "etcd", rules: "etcd", seed: 0 } as const;
   const frame: ClusterFrame = {
-    plan: { size: nodes.length, profile: "etcd", rules: "etcd", seed: 0 },
+    plan,
     clock: { virtualOriginMs: 0, realOriginMs: 0, scale: 1, paused: false, pausedBecause: null },
-    members: nodes.map((node): HostedMember => {
-      const watch = attachment.of(node);
-      const view = viewOf(node, attachment);
-      return {
-        name: node.name,
-        id: idOf(node),
-        state: view === null ? "stopped" : "running",
-        why: null,
-        view,
-        viewAtMs: 0,
-        keptEntries: attachment.keptEntries.of(node.key),
-        report: withKnownCause(
-          reportOf(node, { watch, aligned: attachment.reports.get(node.key) }, { nowMs, text }),
-          causeOf(node, attachment, text),
-        ),
-      };
-    }),
+    members,
     flights: [],
     cuts: [],
-    timing: plannedTiming({ profile: "etcd" }),
+    timing: plannedTiming(plan),
     events: [],
     returned: null,
-    reported: { hasLeader: leader !== null, ...said },
+    reported,
   };
-  return attachment.control?.complete(frame) ?? frame;
+  return control?.complete(frame) ?? frame;
+}
+
+function hosted(node: AttachedNode, view: MemberView | null): HostedMember {
+  return {
+    name: node.name,
+    id: idOf(node),
+    state: view === null ? "stopped" : "running",
+    why: null,
+    view,
+    viewAtMs: 0,
+  };
+}
+
+function blankView(node: AttachedNode, nodes: readonly AttachedNode[]): MemberView {
+  const voters = nodes.filter(({ id, isLearner }) => id !== null && !isLearner).map(idOf);
+  return unknownView({ id: idOf(node), name: node.name, voters });
 }
 
 /** Until an endpoint has reported its member ID, its address serves as the ID. */
@@ -59,8 +93,7 @@ function idOf({ key }: AttachedNode): MemberId {
 function viewOf(node: AttachedNode, attachment: Attachment): MemberView | null {
   const report = attachment.reports.get(node.key)?.report;
   if (report === undefined) return null;
-  const voters = attachment.nodes.filter(({ id, isLearner }) => id !== null && !isLearner).map(idOf);
-  const unknown = unknownView({ id: idOf(node), name: node.name, voters });
+  const unknown = blankView(node, attachment.nodes);
   if (!isTrace(report)) {
     const known = drawnCommit(report);
     return {

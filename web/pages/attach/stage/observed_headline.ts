@@ -8,12 +8,14 @@ import { stalledMembers } from "../advice/availability.ts";
 import { laggingVoters } from "../advice/catching_up.ts";
 import { labelsOf } from "../advice/situation.ts";
 import { refusesPage } from "../connection/answer.ts";
-import type { AttachedNode } from "../connection/attached_nodes.ts";
+import { type AttachedNode, countVoters, factsOfNodes } from "../connection/attached_nodes.ts";
 import type { Attachment } from "../attachment.svelte.ts";
 import type { AttachStrings } from "../en.ts";
 import { nodeNameOf } from "../events/observed_events.ts";
-import type { MemberId } from "#core/base/ids.ts";
-import { linkState } from "#core/cluster/network/links.ts";
+import { reachesQuorum } from "#core/cluster/facts/cluster_facts.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import { sidesOf, situationOf } from "#core/cluster/frame/situation.ts";
+import { agreedFrame } from "./attached_frame.ts";
 
 /** A sentence and its detail. Null if every member responds, and the known cuts explain any trouble. */
 export function observedHeadline(
@@ -21,20 +23,25 @@ export function observedHeadline(
   { words }: AttachStrings,
   language: Language,
 ): readonly string[] | null {
-  const { nodes, leader, control, adviser: { situation, findings } } = attachment;
+  const { agreed: { nodes, leader, isChanging }, control, adviser: { situation, findings } } = attachment;
   const members = nodes.filter(({ id }) => id !== null);
   const answering = members.filter(({ state }) => state === "answers").length;
-  if (!nodes.some(({ state }) => state === "answers")) {
+  if (!isChanging && !nodes.some(({ state }) => state === "answers")) {
     if (attachment.loginProblem) return words.login;
     if (attachment.own.some(({ error }) => refusesPage(error))) return words.refused;
-    return nodes.some(({ state }) => state === "asking") ? words.asking : words.nobody;
+    return nodes.length === 0 || nodes.some(({ state }) => state === "asking") ? words.asking : words.nobody;
   }
   const lack = control?.runner ? diagnoseMajority(control.runner) : [];
   if (lack.length > 0) return [words.noMajority, (language === "zh" ? inChinese : inEnglish)(lack)];
+  const leading = nodes.find(({ id }) => id === leader?.id);
+  const process = control?.runner?.members.find(({ clientUrl }) => clientUrl === leading?.endpoint);
   const isKnown = answering === nodes.length;
-  if (isKnown && (control?.status?.cuts.length ?? 0) > 0) return null;
+  if (process && (!process.running || process.paused)) return words.noLeader;
+  if (isKnown && explainsItself(agreedFrame(attachment))) return null;
+  if (isChanging) return words.changing;
   if (leader === null) return lostQuorum(attachment, words) ?? words.noLeader;
   const name = nodeNameOf(nodes, leader.id);
+  if (leading?.state === "silent") return words.silentLeader(name, leader.term);
   const apart = labelsOf(situation.absent.filter(({ status }) => status !== null));
   if (apart.length > 0) return words.apart(name, leader.term, apart);
   const stalled = labelsOf(stalledMembers(situation, findings.applied));
@@ -46,7 +53,13 @@ export function observedHeadline(
   if (lagging.length > 0) return words.catchingUp(name, leader.term, lagging);
   const silent = unexplainedNodes(attachment).map(({ name }) => name);
   if (silent.length > 0) return words.partly(name, leader.term, silent);
-  return isKnown ? null : words.whole(name, leader.term, answering, members.length);
+  return isKnown && leading ? null : words.whole(name, leader.term, answering, members.length);
+}
+
+/** Whether Watch's headline can describe the cuts. A poll tells nothing of timers and candidates. */
+function explainsItself(frame: ClusterFrame): boolean {
+  return frame.cuts.length > 0 &&
+    (sidesOf(frame) !== null || !["waiting", "campaign"].includes(situationOf(frame).kind));
 }
 
 /**
@@ -54,20 +67,20 @@ export function observedHeadline(
  * said only while no member has a leader.
  */
 function lostQuorum(
-  { nodes, quorum, control }: Attachment,
+  { agreed: { nodes }, control }: Attachment,
   words: AttachStrings["words"],
 ): readonly string[] | null {
-  const voters = nodes.filter(({ id, isLearner }) => id !== null && !isLearner);
-  const absent = voters.filter(({ state }) => state === "silent" || state === "unstarted");
-  const present = voters.filter((voter) => !absent.includes(voter)).map(({ name }) => name as MemberId);
-  const cuts = control?.status?.cuts ?? [];
-  const reachedBy = (a: MemberId) => present.filter((b) => linkState(cuts, a, b) === "open").length;
-  if (absent.length === 0 || present.some((name) => reachedBy(name) >= quorum.needed)) return null;
-  return words.noQuorum(absent.map(({ name }) => name), quorum);
+  const facts = factsOfNodes(
+    { nodes, cuts: control?.status?.cuts },
+    ({ state }) => state !== "silent" && state !== "unstarted",
+  );
+  const absent = facts.members.filter(({ isUp }) => !isUp).map(({ id }) => id);
+  if (absent.length === 0 || facts.members.some(({ id }) => reachesQuorum(facts, id))) return null;
+  return words.noQuorum(absent, countVoters(nodes));
 }
 
 /** The silent members, except those of `cluster start`, which knows why one does not respond. */
-function unexplainedNodes({ nodes, control }: Attachment): readonly AttachedNode[] {
+function unexplainedNodes({ agreed: { nodes }, control }: Attachment): readonly AttachedNode[] {
   const managed = control?.runner?.members.map(({ clientUrl }) => clientUrl) ?? [];
   return nodes.filter(({ state, endpoint }) => state === "silent" && !managed.includes(endpoint ?? ""));
 }

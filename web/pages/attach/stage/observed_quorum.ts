@@ -4,10 +4,12 @@ import type { ReportedQuorum } from "#core/cluster/frame/frame.ts";
 import { caughtUpVoters } from "../advice/catching_up.ts";
 import type { Attachment } from "../attachment.svelte.ts";
 import type { AttachStrings } from "../en.ts";
+import { countVoters } from "../connection/attached_nodes.ts";
 
 /** Undefined while the voters are unknown, or all of them ask for a login. */
 export function observedQuorum(attachment: Attachment, text: AttachStrings): ReportedQuorum | undefined {
-  const { nodes, leader, loginProblem, adviser, quorum: { answering, needed, voters } } = attachment;
+  const { agreed: { nodes, leader, isChanging }, loginProblem, adviser } = attachment;
+  const { answering, needed, voters } = countVoters(nodes);
   if (voters === 0 || (answering === 0 && loginProblem)) return undefined;
   // Voters that respond but do not follow the leader add no fault tolerance.
   const apart = adviser.situation.absent.filter(({ status, isLearner }) => status !== null && !isLearner);
@@ -20,6 +22,7 @@ export function observedQuorum(attachment: Attachment, text: AttachStrings): Rep
   };
 
   function sentence(): string {
+    if (isChanging) return text.words.changing[0]!;
     const hasQuorum = answering >= needed;
     if (leader === null && hasQuorum) return text.answersWithoutLeader(answering);
     if (leader !== null && apart.length > 0) return text.answersApart(answering, apart.length);

@@ -8,12 +8,13 @@ import { workingLeader } from "#core/cluster/frame/reading.ts";
 
 /** @param hidesQuorum a lesson is asking which side has the quorum. */
 export function headlineOf(
-  frame: ClusterFrame,
+  shown: ClusterFrame,
   { situation, watch }: Strings,
   hidesQuorum = false,
 ): { readonly lines: readonly Rich[]; readonly detail: Rich } {
-  const [said, detailSaid = ""] = frame.reported?.headline ?? [];
+  const [said, detailSaid = ""] = shown.reported?.headline ?? [];
   if (said !== undefined) return { lines: [[said]], detail: [detailSaid] };
+  const frame = shown.reported?.agreed ?? shown;
   const now = situationOf(frame);
   const sides = hidesQuorum ? null : sidesOf(frame);
   const leaders = hidesQuorum ? null : twoLeadersOf(frame);
