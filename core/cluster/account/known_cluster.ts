@@ -74,7 +74,12 @@ export class KnownCluster {
   }
 
   get facts(): ClusterFacts {
-    const { config, plan, timing } = this;
+    return this.factsUnder(this.config);
+  }
+
+  /** @param config a candidate can have another one than the last leader. */
+  factsUnder(config: ConfState | null): ClusterFacts {
+    const { plan, timing } = this;
     // In a partial recording, a voter without events may well be running.
     const unheard = this.isComplete || config === null ? [] : votersIn(config);
     const members = [...new Set([...this.members.keys(), ...unheard])].map((id) => {

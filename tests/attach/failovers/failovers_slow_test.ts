@@ -2,5 +2,5 @@
 
 import { replayTest } from "./replay.ts";
 
-replayTest({ program: "flotilla", hasRunner: true, failovers: ["addition", 2] });
-replayTest({ program: "etcd", hasRunner: false, failovers: [0, 4] });
+replayTest({ program: "flotilla", hasRunner: true, failovers: ["addition", 1] });
+replayTest({ program: "etcd", hasRunner: false, failovers: [1, 4] });
