@@ -22,6 +22,7 @@ export const NIGHTLY: readonly string[] = [
   "tests/command/laptop_e2e_test.ts",
   "tests/command/manual_e2e_test.ts",
   "tests/core/cluster/account/random_runs_slow_test.ts",
+  "tests/core/cluster/facts/agreement_slow_test.ts",
   "tests/core/cluster/frame/claims_slow_test.ts",
   "tests/core/cluster/timeline/failing_run_slow_test.ts",
   "tests/core/cluster/timeline/moment_link_slow_test.ts",

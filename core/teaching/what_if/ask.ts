@@ -78,7 +78,7 @@ function lost(run: SimRun, moment: Moment, entry: LogPosition): WhatIfAnswer {
   if (isCommitted) return no(everyMajority(logs, findAnchor(logs, entry) ?? entry, true));
   if (moment.membersChange) return undecided({ kind: "membersChange" });
   const without = winners(logs).filter(({ candidate }) => !hasEntry(candidate, entry));
-  for (const { candidate, voters } of easiestFirst(run, without)) {
+  for (const { candidate, voters } of easiestFirst(moment, without)) {
     const future = trySimulate(run, (play) => {
       if (!leadsNewestTerm(moment, candidate.id)) play.elect(candidate.id, voters.map(({ id }) => id));
       play.replace(candidate.id, entry);
@@ -233,6 +233,7 @@ function stop(run: SimRun, moment: Moment, member: MemberId): WhatIfAnswer {
     trySimulate(run, (play) => {
       play.stop(member);
       play.write(voters);
+      play.expectMoreWrites(voters);
     }, trial)).filter((future) => future !== null);
   if (futures.length === trialCount) {
     const needsElection = futures[0]!.steps.some(({ step }) => step.kind === "leads");
@@ -301,9 +302,9 @@ function trySimulate(run: SimRun, steps: (play: FuturePlay) => void, trial = 0):
 }
 
 /** Running members first, then those with the most votes. */
-function easiestFirst(run: SimRun, candidacies: readonly Candidacy[]): readonly Candidacy[] {
+function easiestFirst(moment: Moment, candidacies: readonly Candidacy[]): readonly Candidacy[] {
   const effort = ({ candidate, voters }: Candidacy): number =>
-    (run.sim.member(candidate.id).state === "running" ? 0 : 100) - voters.length;
+    (isRunning(moment, candidate.id) ? 0 : 100) - voters.length;
   return candidacies.toSorted((a, b) => effort(a) - effort(b));
 }
 

@@ -8,13 +8,15 @@ import type { SimRun } from "../../cluster/timeline/run.ts";
 import type { Future, Step } from "./question.ts";
 import type { LogPosition } from "../../member/raft/log_position.ts";
 import { Prng } from "../../base/prng.ts";
-import { areLinked, canCommit, workingLeaderIn } from "../../cluster/facts/cluster_facts.ts";
-import { withStopped } from "../../cluster/facts/outlook.ts";
+import { areLinked, canCommit, hasMajorities, workingLeaderIn } from "../../cluster/facts/cluster_facts.ts";
+import { keepsLeading, withStopped } from "../../cluster/facts/outlook.ts";
 import { factsOfSim } from "../../cluster/sim/cluster_reader.ts";
-import { SteeredTimers } from "./steered_timers.ts";
+import { longestReplyMsOf, SteeredTimers } from "./steered_timers.ts";
 
 /** A future waits for each step for this many of the longest election timeouts and round trips. */
 const PATIENCE = 15;
+/** Between events, only the ticks change a timer, and they are further apart than this. */
+const STEER_EVERY_MS = 10;
 
 export class FuturePlay {
   readonly #fromMs: number;
@@ -24,6 +26,8 @@ export class FuturePlay {
   readonly #timers: SteeredTimers;
   /** The member that is to win every election. */
   #favourite: MemberId | null = null;
+  /** The others that have campaigned. They share one step. */
+  readonly #rivals: MemberId[] = [];
 
   /** @param trial 0 keeps the timeouts that are running. Any other number draws them again. */
   constructor(run: SimRun, trial = 0) {
@@ -102,8 +106,9 @@ export class FuturePlay {
   ensureQuorum(member: MemberId, writers: readonly MemberId[]): void {
     this.#bringBack(member);
     const running = () => writers.filter((id) => this.#running().includes(id));
-    for (const id of writers) {
-      if (running().length < majorityOf(this.#builder.all.length)) this.#bringBack(id);
+    const { config } = factsOfSim(this.run.sim);
+    for (const id of writers.filter((id) => this.run.sim.ids.includes(id))) {
+      if (!hasMajorities(config, running())) this.#bringBack(id);
     }
     const others = this.run.sim.ids.filter((id) => !writers.includes(id));
     if (workingLeaderIn(withStopped(factsOfSim(this.run.sim), others)) !== null) return;
@@ -156,6 +161,15 @@ export class FuturePlay {
     this.note({ kind: "writes", member, index: this.#viewOf(member).commit });
   }
 
+  /** After `write`: a leader that can be replaced may be the last one, so a later write must commit too. */
+  expectMoreWrites(through: readonly MemberId[]): void {
+    const facts = factsOfSim(this.run.sim);
+    if (this.#leaders().some((id) => keepsLeading(facts, id))) return;
+    const later = new FuturePlay(this.run);
+    later.run.advanceTo(later.run.nowMs + patienceMsOf(later.run) / 2);
+    later.write(through);
+  }
+
   /** Sends a write, and checks that it does not commit within the request timeout. */
   expectWriteTimeout(): void {
     const { requestTimeoutTicks, tickMs } = this.run.sim.timing.timers;
@@ -204,12 +218,15 @@ export class FuturePlay {
       const isCut = !areLinked(facts, id, candidate);
       return (state === "running" ? 0 : state === "paused" ? 2 : 4) + (isCut ? 1 : 0);
     };
-    const others = voters.filter((id) => id !== candidate).sort((a, b) => effort(a) - effort(b));
-    const voterCount = this.#builder.all.length;
+    const others = voters.filter((id) => id !== candidate && this.run.sim.ids.includes(id)).sort((a, b) =>
+      effort(a) - effort(b)
+    );
+    const voterCount = facts.config.voters.length;
     return [candidate, ...others.filter((id, at) => at < majorityOf(voterCount) - 1 || effort(id) === 0)];
   }
 
   #bringBack(member: MemberId): void {
+    if (!this.run.sim.ids.includes(member)) throw new BuildError("it was added, and has never started");
     const { state } = this.run.sim.member(member);
     const number = this.#numberOf(member);
     if (state === "paused") {
@@ -252,8 +269,9 @@ export class FuturePlay {
     const { run } = this, limitMs = run.nowMs + patienceMsOf(run);
     do {
       if (run.nowMs >= limitMs || run.violation !== null) throw new BuildError(`waited in vain: ${what}`);
+      const { eventNumber } = run;
       run.advanceTo(run.nowMs + 1);
-      this.#steer();
+      if (run.eventNumber !== eventNumber || run.nowMs % STEER_EVERY_MS === 0) this.#steer();
     } while (!holds());
   }
 
@@ -261,16 +279,23 @@ export class FuturePlay {
     const favourite = this.#favourite;
     if (favourite === null) return;
     this.#timers.favour(favourite);
+    if (this.#timers.hasSpread) this.#loseRivalVotes(favourite);
+  }
+
+  /** Without a spread of timeouts, this would break a tie that no luck can break. */
+  #loseRivalVotes(favourite: MemberId): void {
     for (const { order, event } of this.run.sim.planned()) {
       if (event.kind !== "frame") continue;
       const { from, to } = event, { kind } = event.frame.read();
-      const rival = kind === "vote" || kind === "preVote" ? from : kind === "voteReply" ? to : favourite;
+      const rival: MemberId = kind === "vote" || kind === "preVote"
+        ? from
+        : kind === "voteReply"
+        ? to
+        : favourite;
       if (rival === favourite || !this.#running().includes(to)) continue;
       this.#builder.act({ kind: "frame", order, from, to, fate: "drop" });
-      const isNoted = this.#steps.some(({ step }) =>
-        step.kind === "campaignsInVain" && step.member === rival
-      );
-      if (!isNoted) this.note({ kind: "campaignsInVain", member: rival });
+      if (this.#rivals.length === 0) this.note({ kind: "campaignsInVain", members: this.#rivals });
+      if (!this.#rivals.includes(rival)) this.#rivals.push(rival);
     }
   }
 
@@ -299,9 +324,5 @@ export class FuturePlay {
 export function patienceMsOf({ sim }: SimRun): number {
   const { electionTicks: [, longest] } = sim.timing.current;
   const timeoutMs = longest * Math.max(...sim.ids.map((id) => sim.tickEveryMs(id)));
-  const delayMs = Math.max(
-    ...sim.ids.flatMap((from) => sim.ids.map((to) => sim.network.linkOf(from, to).delayMsMax)),
-  );
-  const diskMs = Math.max(...sim.ids.map((id) => sim.diskFault(id)?.slowMs ?? 0));
-  return 1000 * Math.ceil(PATIENCE * (timeoutMs + 2 * delayMs + diskMs) / 1000);
+  return 1000 * Math.ceil(PATIENCE * (timeoutMs + longestReplyMsOf(sim)) / 1000);
 }

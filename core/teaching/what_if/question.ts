@@ -28,8 +28,8 @@ export type Step =
   | { readonly kind: "cutOff"; readonly member: MemberId }
   /** Appends on their way are lost. */
   | { readonly kind: "appendsLost"; readonly to: readonly MemberId[] }
-  /** Another member times out first, and its campaign's messages are lost. */
-  | { readonly kind: "campaignsInVain"; readonly member: MemberId }
+  /** Other members time out first, and the messages of their campaigns are lost. */
+  | { readonly kind: "campaignsInVain"; readonly members: readonly MemberId[] }
   | { readonly kind: "campaigns"; readonly member: MemberId; readonly term: Term }
   | { readonly kind: "votes"; readonly candidate: MemberId; readonly voters: readonly MemberId[] }
   | { readonly kind: "leads"; readonly member: MemberId; readonly term: Term }

@@ -146,12 +146,13 @@ export const ANSWERS_EN = answerSentences({
     otherRules: () => "No example was found, but these members break Raft's rules, so there is no proof.",
     notElected: () => "It has the votes, but with this cluster's timing it did not win in the simulator.",
     trials: ({ left, resumedCount, trialCount, withinMs }, nameOf) => [
-      resumedCount > 0 ? "It depends on luck." : "A quorum remains, but no write committed in the simulator.",
+      resumedCount > 0
+        ? "It depends on luck."
+        : "A quorum remains, but writes did not continue in the simulator.",
       sentences(
         `${list(left, nameOf)} would form a quorum.`,
-        `With this cluster's timing, a write committed within ${withinMs / 1000} s in ${resumedCount} of ${
-          count(trialCount, "trial")
-        }.`,
+        `With this cluster's timing, writes continued in ${resumedCount} of ${count(trialCount, "trial")}.`,
+        `A trial gives up after ${withinMs / 1000} s without a commit.`,
       ),
     ],
     notPlayed: () => "The logs allow it, but the simulator could not reproduce it.",
@@ -163,8 +164,10 @@ export const ANSWERS_EN = answerSentences({
     linksHeal: () => "The partition heals.",
     cutOff: ({ member }, nameOf) => `A partition isolates ${nameOf(member)}.`,
     appendsLost: ({ to }, nameOf) => `Entries on their way to ${list(to, nameOf)} are lost.`,
-    campaignsInVain: ({ member }, nameOf) =>
-      `${nameOf(member)} campaigns, but its vote requests or their replies are lost.`,
+    campaignsInVain: ({ members }, nameOf) =>
+      `${list(members, nameOf)} ${
+        verb(members, "campaigns, but its", "campaign, but their")
+      } messages are lost.`,
     campaigns: ({ member, term }, nameOf) => `${nameOf(member)} times out and campaigns in term ${term}.`,
     votes: ({ voters }, nameOf) => `${list(voters, nameOf)} ${voters.length === 1 ? "votes" : "vote"} yes.`,
     leads: ({ member, term }, nameOf) => `${nameOf(member)} is elected in term ${term}.`,

@@ -137,10 +137,12 @@ export const ANSWERS_ZH = answerSentences({
     otherRules: () => "没有找到这样的情形。这些成员没有遵守 Raft 的全部规则，所以无法证明。",
     notElected: () => "它的票数够，但按这个集群的时间参数，它在模拟中没有当选。",
     trials: ({ left, resumedCount, trialCount, withinMs }, nameOf) => [
-      resumedCount > 0 ? "这要看运气。" : "多数派还在，但模拟中没有写入能提交。",
-      `${list(left, nameOf)} 构成多数。按这个集群的时间参数模拟 ${trialCount} 次，有 ${resumedCount} 次在 ${
-        withinMs / 1000
-      } 秒内提交了写入。`,
+      resumedCount > 0 ? "这要看运气。" : "多数派还在，但模拟中写入没能继续。",
+      sentences(
+        `${list(left, nameOf)} 构成多数。`,
+        `按这个集群的时间参数模拟 ${trialCount} 次，有 ${resumedCount} 次写入得以继续。`,
+        `${withinMs / 1000} 秒内没有提交，这次模拟就会放弃。`,
+      ),
     ],
     notPlayed: () => "从日志看有可能，但模拟器没有演示出来。",
   },
@@ -151,7 +153,7 @@ export const ANSWERS_ZH = answerSentences({
     linksHeal: () => "网络恢复。",
     cutOff: ({ member }, nameOf) => `网络把 ${nameOf(member)} 隔离开。`,
     appendsLost: ({ to }, nameOf) => `发往 ${list(to, nameOf)} 的条目在途中丢失。`,
-    campaignsInVain: ({ member }, nameOf) => `${nameOf(member)} 发起选举，但它的投票请求或回复丢失了。`,
+    campaignsInVain: ({ members }, nameOf) => `${list(members, nameOf)} 发起选举，但消息丢失了。`,
     campaigns: ({ member, term }, nameOf) => `${nameOf(member)} 选举超时，请求任期 ${term} 的投票。`,
     votes: ({ voters }, nameOf) => `${list(voters, nameOf)} 投票给它。`,
     leads: ({ member, term }, nameOf) => `${nameOf(member)} 成为任期 ${term} 的领导者。`,

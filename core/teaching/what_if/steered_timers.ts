@@ -20,6 +20,10 @@ export class SteeredTimers {
     }
   }
 
+  get hasSpread(): boolean {
+    return this.#shortest < this.#longest;
+  }
+
   /** @param isHeldOnly leaves alone the timeouts that the members have drawn themselves. */
   draw(prng: Prng, { isHeldOnly }: { readonly isHeldOnly: boolean }): void {
     for (const view of this.#waiting()) {
@@ -36,10 +40,18 @@ export class SteeredTimers {
       .map(({ timer }) => this.#shortest - timer.elapsedTicks);
     const leaseTicks = this.#run.sim.plan.rules.checkQuorum ? Math.max(0, ...leases) : 0;
     for (const view of waiting) {
-      const canOutlastLeases = leaseTicks > 0 && view.timer.elapsedTicks + leaseTicks < this.#longest;
-      const own = canOutlastLeases ? this.#longest : this.#shortest;
-      this.#pin(view, view.id === candidate ? own : this.#startOf(view) + this.#longest);
+      const { id, role, timer } = view;
+      const canOutlastLeases = leaseTicks > 0 && timer.elapsedTicks + leaseTicks < this.#longest;
+      if (id !== candidate) this.#pin(view, this.#startOf(view) + this.#longest);
+      else if (canOutlastLeases) this.#pin(view, this.#longest);
+      else this.#pin(view, role === "follower" ? this.#shortest : this.#campaignTicks(id));
     }
+  }
+
+  /** A candidate that times out before its votes are back starts over. */
+  #campaignTicks(id: MemberId): number {
+    const { sim } = this.#run, replyTicks = Math.ceil(longestReplyMsOf(sim) / sim.tickEveryMs(id)) + 1;
+    return Math.min(this.#longest, Math.max(this.#shortest, replyTicks));
   }
 
   #startOf({ id, timer }: MemberView): number {
@@ -55,4 +67,11 @@ export class SteeredTimers {
   #waiting(): readonly MemberView[] {
     return this.#run.sim.views().filter(({ role }) => role !== "leader" && role !== "learner");
   }
+}
+
+/** The longest time from a campaign's start to a vote's arrival: a round trip, and a write at each end. */
+export function longestReplyMsOf(sim: SimRun["sim"]): number {
+  const delaysMs = sim.ids.flatMap((from) => sim.ids.map((to) => sim.network.linkOf(from, to).delayMsMax));
+  const slowDisksMs = sim.ids.map((id) => sim.diskFault(id)?.slowMs ?? 0);
+  return 2 * (Math.max(...delaysMs) + Math.max(...slowDisksMs) + sim.plan.diskDelayMsMax);
 }
