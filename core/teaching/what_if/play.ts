@@ -15,6 +15,7 @@ import { longestReplyMsOf, SteeredTimers } from "./steered_timers.ts";
 
 /** A future waits for each step for this many of the longest election timeouts and round trips. */
 const PATIENCE = 15;
+const LATER_WRITE_COUNT = 30;
 /** Between events, only the ticks change a timer, and they are further apart than this. */
 const STEER_EVERY_MS = 10;
 
@@ -161,13 +162,24 @@ export class FuturePlay {
     this.note({ kind: "writes", member, index: this.#viewOf(member).commit });
   }
 
-  /** After `write`: a leader that can be replaced may be the last one, so a later write must commit too. */
+  /**
+   * Call this after `write`. Where leaders keep being replaced, an entry that one of them leaves behind can stop all
+   * elections. So clients keep writing for a while, and a last write must commit too.
+   */
   expectMoreWrites(through: readonly MemberId[]): void {
     const facts = factsOfSim(this.run.sim);
     if (this.#leaders().some((id) => keepsLeading(facts, id))) return;
-    const later = new FuturePlay(this.run);
-    later.run.advanceTo(later.run.nowMs + patienceMsOf(later.run) / 2);
+    const later = new FuturePlay(this.run), pauseMs = Math.ceil(patienceMsOf(later.run) / LATER_WRITE_COUNT);
+    for (let count = 0; count < LATER_WRITE_COUNT; count++) {
+      later.run.advanceTo(later.run.nowMs + pauseMs);
+      later.writeToLeaders();
+    }
     later.write(through);
+  }
+
+  /** A leader without a quorum keeps such an entry, and then refuses candidates that lack it. */
+  writeToLeaders(): void {
+    for (const id of this.#leaders()) this.#builder.put(this.#numberOf(id), "x", "new");
   }
 
   /** Sends a write, and checks that it does not commit within the request timeout. */
