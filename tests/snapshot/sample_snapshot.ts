@@ -11,7 +11,7 @@ import { StateMachine } from "#core/member/replication/state_machine.ts";
 import { initialMembers } from "#core/cluster/identity.ts";
 
 /** 150 keys, one with a history, one in bytes that are not text, one that was deleted; a lease. */
-export function sampleSnapshot(): Uint8Array {
+export function sampleSnapshot(addMore: (kv: KvStore) => void = () => {}): Uint8Array {
   const kv = new KvStore();
   for (let count = 1; count <= 150; count++) {
     kv.apply(putRequest({ key: utf8(`k/${String(count).padStart(3, "0")}`), value: utf8(`value ${count}`) }));
@@ -23,6 +23,7 @@ export function sampleSnapshot(): Uint8Array {
   kv.apply(deleteRangeRequest({ key: utf8("k/150") }));
   kv.apply({ kind: "leaseGrant", id: "00000000000000aa", ttl: 600 });
   kv.apply(putRequest({ key: utf8("leased"), value: utf8("here"), lease: "00000000000000aa" }));
+  addMore(kv);
   const members = initialMembers(3);
   const machine = new StateMachine({
     kv,

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
+import { putRequest } from "#core/member/kv/requests.ts";
 import { snapshotEn } from "#web/pages/snapshot/en.ts";
 import { snapshotZh } from "#web/pages/snapshot/zh.ts";
 import { pageTest } from "../support/in_process.ts";
@@ -39,6 +40,55 @@ pageTest(
     await page.getByText(snapshotEn.noneFound).waitFor();
   },
 );
+
+pageTest("wherever a value or a list is cut, a button leads to the rest", "blank", async ({ page, url }) => {
+  const lines = Array.from({ length: 12 }, (_, at) => `line ${at + 1}`).join("\n");
+  const file = sampleSnapshot((kv) => {
+    const put = (key: string, value: string) => kv.apply(putRequest({ key: utf8(key), value: utf8(value) }));
+    put("config", `\ufeff${lines}`);
+    put("large", `${"x".repeat(100_000)}END`);
+    for (const end of "ab") put(`long${"-".repeat(300)}${end}`, "");
+    for (let count = 1; count <= 130; count++) put("counter", `n${count}`);
+    for (let id = 1; id <= 54; id++) {
+      kv.apply({ kind: "leaseGrant", id: id.toString(16).padStart(16, "0"), ttl: 60 });
+    }
+  });
+  await page.goto(`${url}#/snapshot`);
+  await give(page, "backup.db", file);
+  const history = page.locator(".history");
+  const find = async (key: string, count = 1) => {
+    await page.getByRole("searchbox").fill(key);
+    await page.waitForSelector(`[data-found='${count}']`);
+    await page.locator(".key").getByText(key).first().waitFor();
+  };
+
+  const leases = page.getByRole("region", { name: snapshotEn.leases });
+  await leases.getByText("50 of 55").waitFor();
+  await leases.getByRole("button", { name: snapshotEn.more(5) }).click();
+  await expect(leases.getByRole("listitem")).toHaveCount(55);
+
+  for (const [key, whole] of [["config", /\\ufeffline 1[^]*line 12/], ["large", /END/]] as const) {
+    await find(key);
+    assert.doesNotMatch(await page.locator("tbody").innerText(), /line 5|END/);
+    await page.getByRole("button", { name: /Show all/ }).click();
+    await history.getByText(whole).waitFor();
+  }
+
+  await find("long", 2);
+  assert.equal(new Set(await page.locator(".key").allInnerTexts()).size, 2);
+  await page.locator(".key").last().click();
+  await history.getByText(/-b$/).waitFor();
+
+  await find("counter");
+  await page.getByRole("button", { name: "counter" }).click();
+  await history.getByText("100 of 130").waitFor();
+  await history.getByRole("button", { name: snapshotEn.more(30) }).evaluate((button) => {
+    button.click();
+    button.click();
+  });
+  await expect(history.getByRole("listitem")).toHaveCount(130);
+  await page.getByRole("button", { name: "counter" }).click();
+});
 
 pageTest(
   "for files that are not snapshots the error is shown, on a phone and in Chinese",

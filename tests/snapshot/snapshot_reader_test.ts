@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
-import { formatBytes, SnapshotReader } from "#workers/jobs/snapshot/snapshot_reader.ts";
+import { formatBytes, formatKey } from "#workers/jobs/snapshot/shown_bytes.ts";
+import { SnapshotReader } from "#workers/jobs/snapshot/snapshot_reader.ts";
 import { restoreCommands } from "#web/pages/snapshot/restore_command.ts";
 import { snapshotEn } from "#web/pages/snapshot/en.ts";
 import { snapshotZh } from "#web/pages/snapshot/zh.ts";
@@ -52,6 +53,27 @@ Deno.test("bytes are shown as text where they are text, and a character that is 
     isCut: false,
   });
   assert.deepEqual(formatBytes(utf8("中文"), 4), { text: "中", isHex: false, sizeBytes: 6, isCut: true });
+});
+
+Deno.test("keys that differ look different, and an ordinary key is left as it is", () => {
+  const plain = ["a b", "é", "名字", "a\\u0020b", "/a/b"];
+  const odd = [
+    "a  b",
+    "a b ",
+    " a b",
+    "a\tb",
+    "a\nb",
+    "a\u00a0b",
+    "\ufeffa b",
+    "a b\u200b",
+    "e\u0301",
+    '"a\\tb"',
+  ];
+  const shown = (key: string) => formatKey(utf8(key)).text;
+  const seen = (key: string) => shown(key).normalize().replace(/\p{Cf}/gu, "").replace(/\s+/g, " ").trim();
+
+  assert.deepEqual(plain.map(shown), plain);
+  assert.equal(new Set([...plain, ...odd].map(seen)).size, plain.length + odd.length);
 });
 
 Deno.test("commands quote a file name that a shell would split", () => {

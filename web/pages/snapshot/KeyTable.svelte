@@ -12,12 +12,16 @@ const page = getPage();
 const left = $derived(Math.min(KEYS_PER_PAGE, view.total - view.keys.length));
 </script>
 
-{#snippet bytes(shown: ShownBytes)}<span class="mono">{shown.text}</span>{#if shown.isHex}&nbsp;<span
+{#snippet bytes(shown: ShownBytes)}<span class="mono exact">{shown.text}</span>{#if shown.isHex}&nbsp;<span
       class="sub">
       {text.hex}
-    </span>{/if}{#if shown.isCut}&nbsp;<span class="sub">
-      {text.cut(bytesText(shown.sizeBytes))}
     </span>{/if}{/snippet}
+
+{#snippet rest(shown: ShownBytes, onclick: () => void)}
+  {#if shown.isCut}
+    <button type="button" class="rest quiet-link" {onclick}>{text.rest(bytesText(shown.sizeBytes))}</button>
+  {/if}
+{/snippet}
 
 <section class="can-shrink" aria-labelledby="snapshot-keys">
   <div class="head hstack wrap mb-8">
@@ -61,28 +65,50 @@ const left = $derived(Math.min(KEYS_PER_PAGE, view.total - view.keys.length));
                   class="key quiet-link break-anywhere"
                   aria-expanded={view.chosen === key.hex}
                   onclick={() => page.act(view.choose(key.hex))}>
-                  {@render bytes(key.key)}
+                  {@render bytes(key.key)}{#if key.checksum !== null}&nbsp;<span class="sub">
+                      {text.cutKey(bytesText(key.key.sizeBytes), key.checksum)}
+                    </span>{/if}
                 </button>
               </td>
-              <td class="value break-anywhere"><div class="clips">{@render bytes(key.value)}</div></td>
+              <td class="value break-anywhere">
+                {@render bytes(key.value)}
+                {@render rest(key.value, () => page.act(view.open(key)))}
+              </td>
               <td class="num">{key.modRevision}</td>
               <td class="num">{key.version}</td>
               <td class="mono">{key.lease}</td>
             </tr>
-            {#if view.chosen === key.hex}
+            {#if view.chosen === key.hex && view.history !== null}
+              {@const { total, versions } = view.history}
               <tr class="history">
                 <td colspan="5">
-                  <h3 class="size-xs break-anywhere sub">{text.history(key.key.text)}</h3>
-                  {#if view.versions.length === 1}<p class="sub">{text.noHistory}</p>{/if}
-                  <ol class="plain-list mt-4 overflows">
-                    {#each view.versions as version (`${version.revision}-${version.version}`)}<li
-                        class="columns gap-12 break-anywhere">
+                  <h3 class="size-xs break-anywhere sub exact">{text.history(view.history.key.text)}</h3>
+                  <p class="sub on-phone">
+                    {text.columns.version}
+                    {key.version}{#if key.lease}, {text.columns.lease} {key.lease}{/if}
+                  </p>
+                  {#if total === 1}<p class="sub">{text.noHistory}</p>{/if}
+                  <ol class="plain-list mt-4">
+                    {#each versions as version (`${version.revision}-${version.version}`)}
+                      <li class="columns gap-12 break-anywhere">
                         <span class="num">{version.revision}</span>
-                        {#if version.version === 0}<i>{text.deleted}</i>{:else}{@render bytes(
-                            version.value,
-                          )}{/if}
-                      </li>{/each}
+                        <div>
+                          {#if version.version === 0}<i>{text.deleted}</i>{:else}
+                            {@render bytes(version.value)}
+                            {@render rest(version.value, () => page.act(view.showWhole(version.revision)))}
+                          {/if}
+                        </div>
+                      </li>
+                    {/each}
                   </ol>
+                  {#if versions.length < total}
+                    <p class="hstack gap-8 mt-4">
+                      <span class="sub">{text.found(versions.length, total)}</span>
+                      <button type="button" class="btn" onclick={() => page.act(view.moreVersions())}>
+                        {text.more(Math.min(KEYS_PER_PAGE, total - versions.length))}
+                      </button>
+                    </p>
+                  {/if}
                 </td>
               </tr>
             {/if}
@@ -114,9 +140,16 @@ const left = $derived(Math.min(KEYS_PER_PAGE, view.total - view.keys.length));
 .value {
   width: 45%;
 }
-.value div {
-  max-height: 80px;
+.exact {
   white-space: pre-wrap;
+}
+.rest {
+  display: block;
+  min-height: 24px;
+  color: var(--accent);
+}
+.on-phone {
+  display: none;
 }
 .chosen td {
   border-bottom: 0;
@@ -128,9 +161,6 @@ const left = $derived(Math.min(KEYS_PER_PAGE, view.total - view.keys.length));
 h3 {
   padding-top: var(--s-8);
   line-height: 18px;
-}
-ol {
-  max-height: 260px;
 }
 li {
   grid-template-columns: 64px minmax(0, 1fr);
@@ -173,7 +203,11 @@ li {
     grid-column: span 2;
     padding: 0 var(--s-12) var(--s-12);
   }
-  .key {
+  .on-phone {
+    display: block;
+  }
+  .key,
+  .rest {
     min-height: 32px;
   }
 }

@@ -21,6 +21,9 @@ const more = $derived([
   [text.figures.version, summary.clusterVersion ?? text.notAgreed],
   [text.figures.auth, text.auth(summary.auth.enabled, summary.auth.userCount, summary.auth.roleCount)],
 ]);
+const LEASES_PER_PAGE = 50;
+let leaseCount = $state(LEASES_PER_PAGE);
+const leasesLeft = $derived(summary.leases.length - leaseCount);
 const nameOf = (id: string) => summary.members.find((member) => member.id === id)?.name ?? id;
 </script>
 
@@ -60,11 +63,19 @@ const nameOf = (id: string) => summary.members.find((member) => member.id === id
     <section aria-label={text.leases}>
       <h2 class="text-sm mb-6">{text.leases}</h2>
       <ul class="plain-list">
-        {#each summary.leases.slice(0, 50) as lease (lease.id)}<li class="text-sm">
+        {#each summary.leases.slice(0, leaseCount) as lease (lease.id)}<li class="text-sm">
             <span class="mono">{lease.id}</span>
             <span class="sub">{text.lease(lease.ttlSeconds, lease.keyCount)}</span>
           </li>{/each}
       </ul>
+      {#if leasesLeft > 0}
+        <p class="hstack gap-8 mt-4">
+          <span class="sub">{text.found(leaseCount, summary.leases.length)}</span>
+          <button type="button" class="btn" onclick={() => (leaseCount += LEASES_PER_PAGE)}>
+            {text.more(Math.min(LEASES_PER_PAGE, leasesLeft))}
+          </button>
+        </p>
+      {/if}
     </section>
   {/if}
   {#if summary.alarms.length > 0}

@@ -69,7 +69,8 @@ export const snapshotEn = {
   noHistory: "Only the newest version is left.",
   deleted: "deleted",
   hex: "hex",
-  cut: (size: string) => `… ${size} in all`,
+  rest: (size: string) => `… Show all ${size}`,
+  cutKey: (size: string, checksum: string) => `… ${size} in all, checksum ${checksum}`,
   restoreTitle: "Start a cluster from it",
   restoreHere: (size: number) => `Start ${size} ${size === 1 ? "member" : "members"} here with these keys`,
   restoreAsk: (size: number) =>

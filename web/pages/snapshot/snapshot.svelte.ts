@@ -3,14 +3,14 @@
 import { isAborted } from "#workers/jobs/job_worker.ts";
 import { OpenSnapshot, SNAPSHOT_BYTES_MAX } from "#workers/jobs/snapshot/open_snapshot.ts";
 import type {
-  KeyVersion,
+  KeyHistory,
   SnapshotApi,
   SnapshotKey,
   SnapshotSummary,
 } from "#workers/jobs/snapshot/snapshot_protocol.ts";
 import { type Reason, reasonOf } from "#core/base/reason.ts";
 
-/** Keys per request. */
+/** Keys, or versions of a key, per request. */
 export const KEYS_PER_PAGE = 100;
 
 export type SnapshotState =
@@ -33,7 +33,8 @@ export class SnapshotView {
   keys: readonly SnapshotKey[] = $state.raw([]);
   total = $state(0);
   chosen: string | null = $state(null);
-  versions: readonly KeyVersion[] = $state.raw([]);
+  /** Of the chosen key. */
+  history: KeyHistory | null = $state.raw(null);
   #open: OpenSnapshot | null = null;
   /** Counts requests: a late answer to an older one is not shown. */
   #asked = 0;
@@ -77,11 +78,40 @@ export class SnapshotView {
 
   /** Shows one key's history, or hides it. */
   async choose(hex: string): Promise<void> {
-    this.versions = [];
+    this.history = null;
     this.chosen = this.chosen === hex ? null : hex;
-    if (this.chosen === null || this.#open === null) return;
-    const versions = await this.#open.run((api) => api.versions(hex)).catch(nullIfAborted);
-    if (this.chosen === hex && versions !== null) this.versions = versions;
+    await this.moreVersions();
+  }
+
+  /** Shows a key's history, with the whole of its present value. */
+  async open({ hex, modRevision }: SnapshotKey): Promise<void> {
+    if (this.chosen !== hex || this.history === null) {
+      [this.chosen, this.history] = [hex, null];
+      await this.moreVersions();
+    }
+    await this.showWhole(modRevision);
+  }
+
+  async moreVersions(): Promise<void> {
+    const hex = this.chosen, from = this.history?.versions.length ?? 0;
+    if (hex === null) return;
+    const page = await this.#open?.run((api) => api.history(hex, from, KEYS_PER_PAGE)).catch(nullIfAborted);
+    const shown = this.history?.versions ?? [];
+    // A double click asks twice for the same versions.
+    if (!page || this.chosen !== hex || shown.length !== from) return;
+    this.history = { ...page, versions: [...shown, ...page.versions] };
+  }
+
+  /** Replaces the beginning of one version's value with all of it. */
+  async showWhole(revision: number): Promise<void> {
+    const hex = this.chosen;
+    if (hex === null) return;
+    const value = await this.#open?.run((api) => api.valueAt(hex, revision)).catch(nullIfAborted);
+    if (!value || this.chosen !== hex || this.history === null) return;
+    const versions = this.history.versions.map((one) =>
+      one.revision === revision && one.version > 0 ? { ...one, value } : one
+    );
+    this.history = { ...this.history, versions };
   }
 
   /** Initial disks for a cluster of these members. */
@@ -106,7 +136,7 @@ export class SnapshotView {
     this.keys = [];
     this.total = 0;
     this.chosen = null;
-    this.versions = [];
+    this.history = null;
   }
 }
 

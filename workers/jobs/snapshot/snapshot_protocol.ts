@@ -42,9 +42,12 @@ export interface ShownBytes {
 }
 
 export interface SnapshotKey {
-  /** The full key in hex, to pass to `versions`. */
+  /** The full key in hex, to pass to `history`. */
   readonly hex: string;
   readonly key: ShownBytes;
+  /** Of the whole key, if it is cut: two such keys may begin alike. */
+  readonly checksum: string | null;
+  /** Its first lines. */
   readonly value: ShownBytes;
   readonly createRevision: number;
   readonly modRevision: number;
@@ -64,12 +67,21 @@ export interface KeyVersion {
   readonly value: ShownBytes;
 }
 
+export interface KeyHistory {
+  /** Whole. */
+  readonly key: ShownBytes;
+  readonly total: number;
+  readonly versions: readonly KeyVersion[];
+}
+
 export interface SnapshotApi {
   open(bytes: ArrayBuffer, skipHashCheck: boolean): SnapshotOpening;
   /** Keys that contain this text, in their order; `from` counts from 0. */
   keys(contains: string, from: number, count: number): KeyPage;
-  /** The key's uncompacted history, newest first. */
-  versions(hex: string): readonly KeyVersion[];
+  /** The key's uncompacted history, newest first; `from` counts from 0. */
+  history(hex: string, from: number, count: number): KeyHistory;
+  /** The whole value that the key was given at this revision. */
+  valueAt(hex: string, revision: number): ShownBytes;
   /** Returns each member's initial disk contents for a new cluster restored from this snapshot. */
   disks(clusterId: ClusterId, members: readonly MemberInfo[]): readonly (readonly DiskOp[])[];
 }

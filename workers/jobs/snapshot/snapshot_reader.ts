@@ -10,23 +10,24 @@ import {
   snapshotStatus,
 } from "#core/etcd/snapshot/mod.ts";
 import { EMPTY_BYTES, equalBytes, fromHex, toHex, utf8 } from "#core/base/bytes.ts";
+import { crc32c } from "#core/base/crc32c.ts";
 import type { DiskOp } from "#core/base/disk.ts";
 import type { ClusterId } from "#core/base/ids.ts";
 import { rangeRequest } from "#core/member/kv/requests.ts";
 import type { MemberInfo } from "#core/member/io.ts";
+import { formatKey, formatValue } from "./shown_bytes.ts";
 import type {
+  KeyHistory,
   KeyPage,
-  KeyVersion,
   ShownBytes,
   SnapshotApi,
   SnapshotKey,
   SnapshotOpening,
 } from "./snapshot_protocol.ts";
 
-/** Bytes of a key or value that are shown. */
-const KEY_SHOWN_MAX = 256;
-const VALUE_SHOWN_MAX = 4096;
-const VERSIONS_MAX = 200;
+const KEY_BYTES_MAX = 256;
+/** In the table of keys, and in a key's history. */
+const IN_TABLE = { bytesMax: 240, lineCountMax: 4 }, IN_HISTORY = { bytesMax: 4096 };
 /** The range of all keys. */
 const ALL = { key: new Uint8Array([0]), rangeEnd: new Uint8Array([0]) };
 
@@ -79,8 +80,9 @@ export class SnapshotReader implements SnapshotApi {
       total: found.length,
       keys: found.slice(from, from + count).map((kv): SnapshotKey => ({
         hex: toHex(kv.key),
-        key: formatBytes(kv.key, KEY_SHOWN_MAX),
-        value: formatBytes(kv.value, VALUE_SHOWN_MAX),
+        key: formatKey(kv.key, KEY_BYTES_MAX),
+        checksum: kv.key.length > KEY_BYTES_MAX ? crc32c(kv.key).toString(16).padStart(8, "0") : null,
+        value: formatValue(kv.value, IN_TABLE),
         createRevision: kv.createRevision,
         modRevision: kv.modRevision,
         version: kv.version,
@@ -89,23 +91,32 @@ export class SnapshotReader implements SnapshotApi {
     };
   }
 
-  versions(hex: string): readonly KeyVersion[] {
-    const key = fromHex(hex);
-    const versions: KeyVersion[] = [];
-    for (const { kv } of this.#opened().kv.records()) {
-      if (!equalBytes(kv.key, key)) continue;
-      versions.push({
-        revision: kv.modRevision,
-        version: kv.version,
-        value: formatBytes(kv.version === 0 ? EMPTY_BYTES : kv.value, VALUE_SHOWN_MAX),
-      });
-    }
-    return versions.reverse().slice(0, VERSIONS_MAX);
+  history(hex: string, from: number, count: number): KeyHistory {
+    const records = this.#recordsOf(hex).reverse();
+    const versions = records.slice(from, from + count).map(({ modRevision, version, value }) => ({
+      revision: modRevision,
+      version,
+      value: formatValue(version === 0 ? EMPTY_BYTES : value, IN_HISTORY),
+    }));
+    return { key: formatKey(fromHex(hex)), total: records.length, versions };
+  }
+
+  valueAt(hex: string, revision: number): ShownBytes {
+    const record = this.#recordsOf(hex).find(({ modRevision, version }) =>
+      modRevision === revision && version > 0
+    );
+    return formatValue(record?.value ?? EMPTY_BYTES);
   }
 
   disks(clusterId: ClusterId, members: readonly MemberInfo[]): readonly (readonly DiskOp[])[] {
     const { kv } = this.#opened();
     return members.map(({ id }) => restoredDisk({ kv }, { self: id, clusterId, members }));
+  }
+
+  #recordsOf(hex: string) {
+    const key = fromHex(hex), found = [];
+    for (const { kv } of this.#opened().kv.records()) if (equalBytes(kv.key, key)) found.push(kv);
+    return found;
   }
 
   #opened(): BackendState {
@@ -119,28 +130,4 @@ function containsBytes(bytes: Uint8Array, wanted: Uint8Array): boolean {
     if (equalBytes(bytes.subarray(at, at + wanted.length), wanted)) return true;
   }
   return false;
-}
-
-/**
- * Formats bytes as text if they are UTF-8 with no control characters except line breaks and tabs, otherwise
- * as hex.
- */
-export function formatBytes(bytes: Uint8Array, max: number): ShownBytes {
-  const isCut = bytes.length > max;
-  const part = bytes.subarray(0, max);
-  // Truncation may split a character, so try dropping up to three trailing bytes.
-  const text = decodePrintable(part) ??
-    (isCut ? [1, 2, 3].map((less) => decodePrintable(part.subarray(0, max - less))).find(Boolean) : null);
-  const isHex = text === null || text === undefined;
-  return { text: isHex ? toHex(part) : text, isHex, sizeBytes: bytes.length, isCut };
-}
-
-function decodePrintable(bytes: Uint8Array): string | null {
-  try {
-    const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-    // deno-lint-ignore no-control-regex -- control characters are what is looked for
-    return /[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]/.test(text) ? null : text;
-  } catch {
-    return null;
-  }
 }
