@@ -68,6 +68,42 @@ browserTest(
 );
 
 browserTest(
+  "an element follows its lang and any notation of colour, and a finished run reports only its elections",
+  "harness",
+  ({ page }) =>
+    withHost(async ({ host }) => {
+      await page.goto(host);
+      const run = Deno.readTextFileSync("tests/player/format_12/link_lecture.txt").trim();
+
+      const themes = await page.evaluate(async (run) => {
+        await customElements.whenDefined("flotilla-cluster");
+        const colours = ["oklch(0.95 0.01 250)", "oklch(0.2 0.1 280)", "lab(95 0 0)", "#eee", "#111"];
+        const elements = colours.map((color) => {
+          const element = document.createElement("flotilla-cluster");
+          element.style.color = color;
+          element.setAttribute("lang", "zh");
+          element.setAttribute("run", run);
+          return document.body.appendChild(element);
+        });
+        const terms: number[] = [];
+        elements[0].id = "finished";
+        elements[0].addEventListener("leader", ({ detail }) => {
+          document.body.dataset["terms"] = (terms.push(detail.term), terms.join());
+        });
+        return elements.map((element) => element.shadowRoot.querySelector("button").className);
+      }, run);
+      await page.locator("#finished").getByRole("button", { name: "运行这个 Raft 集群" }).click();
+      await page.waitForFunction(() => document.body.dataset["terms"]?.includes(","));
+
+      assert.deepEqual(themes, ["dark", "light", "dark", "dark", "light"]);
+      const [first, second] = (await page.evaluate(() => document.body.dataset["terms"]!)).split(",").map(
+        Number,
+      );
+      assert(first < second, `terms ${first} and ${second}`);
+    }),
+);
+
+browserTest(
   "an embed describes itself, pauses while hidden, and passes keys back to the host page",
   "harness",
   async ({ page }) => {

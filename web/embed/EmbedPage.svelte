@@ -64,8 +64,14 @@ $effect(() => {
 });
 const leader = $derived(session.display.leader);
 const leads = $derived(leader === null ? null : `${leader.name} ${leader.view?.term ?? 0}`);
+/** A run that was shared at its end shows that end until it has been rewound. */
+// svelte-ignore state_referenced_locally
+let isRewinding = $state(starts && subject?.isAtEnd === true);
 $effect(() => {
-  if (!begun || leads === null) return;
+  if (session.display.frame.past !== undefined) isRewinding = false;
+});
+$effect(() => {
+  if (!begun || isRewinding || leads === null) return;
   const [member = "", term] = leads.split(" ");
   postToParent({ kind: "leader", member, term: Number(term) });
 });

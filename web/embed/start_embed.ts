@@ -32,7 +32,7 @@ export async function startEmbed(): Promise<void> {
   try {
     subject = await openSubject(session, parseHash(address.hash), text);
   } catch (cause) {
-    error = text.failed(settings.text.reason(reasonOf(cause)));
+    error = text.failed(settings.text.reason(reasonOf(cause)).replace(/[.。]$/, ""));
   }
   session.player.runs.compare(null);
   const starts = address.searchParams.get("play") === "1";

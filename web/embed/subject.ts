@@ -3,6 +3,7 @@
 
 import { brokenRuleOf } from "#core/cluster/broken_rules.ts";
 import { isAction } from "#core/cluster/events.ts";
+import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
 import type { Place } from "../addresses/place.ts";
 import type { Session } from "../watch/state/session.ts";
 import type { EmbedStrings } from "./en.ts";
@@ -53,13 +54,20 @@ export async function openSubject(session: Session, place: Place, text: EmbedStr
 }
 
 async function openQuery(session: Session, query: URLSearchParams, text: EmbedStrings): Promise<void> {
-  const stageRun = await loadRun(await readRunQuery(query));
+  const size = parseFloat(query.get("n") ?? "1");
+  if (!Number.isInteger(size) || size < 1 || size > MEMBER_COUNT_MAX) {
+    throw new Error(text.badSize(MEMBER_COUNT_MAX));
+  }
+  const reading = await readRunQuery(query);
+  // The site's own notice speaks of a sender, and of the visitor's cluster.
+  if (reading.kind === "broken") throw new Failure(reading.why);
+  const stageRun = await loadRun(reading);
   stageRun(session, session.stageLock.handle);
   // Running somebody's code needs consent, which only the full site asks for.
   if (session.sharing.awaitsConsent !== null) throw new Error(text.holdsCode);
   const { notice } = session.page;
   session.page.notice = null;
-  if (notice !== null) throw new Error(notice().replace(/[.。]$/, ""));
+  if (notice !== null) throw new Error(notice());
 }
 
 async function openMoment(session: Session, slug: string, text: EmbedStrings): Promise<Subject> {

@@ -98,13 +98,17 @@ async function dropOlder(keptCount: number): Promise<void> {
 const NETWORK_WAIT_MS = 4_000;
 
 async function answer(request: Request): Promise<Response> {
-  const { origin, pathname } = new URL(request.url);
+  const { origin, pathname, search } = new URL(request.url);
   const url = request.mode === "navigate" ? origin + pathname.replace(/\/index\.html$/, "/") : request.url;
   const cache = await caches.open(cacheName);
   // A tab of an older version asks for that version's assets, which the server may not have any more.
   const stored = await cache.match(url) ??
     (url.startsWith(`${worker.registration.scope}assets/`) ? await caches.match(url) : undefined);
-  if (stored === undefined) return await fetch(request);
+  if (stored === undefined) {
+    // A server redirects a folder's name to the folder, and so must the copy.
+    const isFolder = request.mode === "navigate" && await cache.match(`${url}/`) !== undefined;
+    return isFolder ? Response.redirect(`${url}/${search}`) : await fetch(request);
+  }
   if (request.mode !== "navigate" || url === worker.registration.scope) return stored;
   const fresh = await Promise.race([
     fetch(request, { cache: "no-cache" }).catch(() => null),

@@ -6,9 +6,10 @@
 
 const SITE = new URL(".", import.meta.url);
 
-const WORDS = /^zh\b/i.test(navigator.languages.find((tag) => /^(en|zh)\b/i.test(tag)) ?? "en")
-  ? { run: "运行这个 Raft 集群", frame: "Raft 集群" }
-  : { run: "Run this Raft cluster", frame: "A Raft cluster" };
+const WORDS = {
+  en: { run: "Run this Raft cluster", frame: "A Raft cluster" },
+  zh: { run: "运行这个 Raft 集群", frame: "Raft 集群" },
+};
 
 // A style sheet made by a script needs no permission of the policy, unlike a <style>.
 const STYLE = new CSSStyleSheet();
@@ -61,7 +62,7 @@ class FlotillaCluster extends HTMLElement {
   start() {
     if (this.#frame !== null) return;
     const frame = document.createElement("iframe");
-    frame.title = WORDS.frame;
+    frame.title = this.#words().frame;
     frame.allow = "clipboard-write";
     frame.src = this.#address().href;
     frame.addEventListener("load", () => this.#root.querySelector("button")?.remove());
@@ -92,7 +93,7 @@ class FlotillaCluster extends HTMLElement {
     // A picture of another release, or one that the page's policy forbids.
     picture.addEventListener("error", () => this.#show(picture, this.#picture("cluster-3")), { once: true });
     const word = document.createElement("span");
-    word.textContent = WORDS.run;
+    word.textContent = this.#words().run;
     const button = document.createElement("button");
     button.type = "button";
     button.append(picture, word);
@@ -140,12 +141,28 @@ class FlotillaCluster extends HTMLElement {
     return `cluster-${members >= 1 && members <= 9 ? Math.floor(members) : 3}`;
   }
 
+  #words() {
+    const tags = [this.getAttribute("lang") ?? "", ...navigator.languages];
+    return /^zh/i.test(tags.find((tag) => /^(en|zh)(?![a-z])/i.test(tag)) ?? "") ? WORDS.zh : WORDS.en;
+  }
+
   #theme() {
     const named = this.getAttribute("theme");
     if (named === "light" || named === "dark") return named;
     // Text lighter than the middle stands on a dark page.
-    const [red = 0, green = 0, blue = 0] = (getComputedStyle(this).color.match(/[\d.]+/g) ?? []).map(Number);
-    return red * 0.3 + green * 0.6 + blue * 0.1 > 128 ? "dark" : "light";
+    const [red = 0, green = 0, blue = 0] = this.#textColour();
+    return red * 0.3 + green * 0.6 + blue * 0.1 > 0.5 ? "dark" : "light";
+  }
+
+  /** Red, green and blue, from 0 to 1. A colour such as oklch(…) keeps its notation until it is mixed in sRGB. */
+  #textColour() {
+    const own = getComputedStyle(this).color;
+    const probe = this.#root.appendChild(document.createElement("i"));
+    probe.style.color = `color-mix(in srgb, ${own}, ${own})`;
+    const { color } = getComputedStyle(probe);
+    probe.remove();
+    const scale = color.startsWith("rgb") ? 255 : 1;
+    return (color.match(/-?[\d.]+(e-?\d+)?/g) ?? []).map((part) => Number(part) / scale);
   }
 
   #address() {

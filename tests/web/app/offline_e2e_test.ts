@@ -43,8 +43,8 @@ browserTest("the site opens from its copy without its server, below any folder",
     await page.goto(`${server.url}?lang=zh#/setup`);
     await page.locator("main").first().waitFor();
     assert.equal(await page.locator("[role=alert], [data-notice]").count(), 0);
-    // A plain page, with a figure that needs its worker.
-    await page.goto(`${server.url}zh/sizing/?from=a-link`);
+    // A plain page without its final slash, with a figure that needs its worker.
+    await page.goto(`${server.url}zh/sizing?from=a-link`);
     await page.locator("[data-figure=lead]").getByRole("button", { name: "A" }).click();
     await page.getByText("最快也要 2 ms").waitFor();
   } finally {
