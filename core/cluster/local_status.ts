@@ -42,6 +42,8 @@ export interface LocalStatus extends ProcessStatus {
   readonly isByHand?: boolean;
   /** They are a Procfile's, and apply partitions and delays themselves. */
   readonly holdsFaults?: boolean;
+  /** For the live view: when the relays last cut or mended a link, in milliseconds since 1970. */
+  readonly cutAtMs?: number | undefined;
   /** The client URLs that the user gave to `cluster view`. */
   readonly endpoints?: readonly string[];
   /** For the live view of real etcd: by each client URL, the URL at which the runner answers for that member. */

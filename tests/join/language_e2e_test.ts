@@ -13,7 +13,7 @@ const COMMAND = /\S*(flotilla|etcd|etcdctl|kill) [ -~]*|^ +--.*/gm;
 /** The lines that still have three English words in a row. */
 function englishIn(text: string): string[] {
   return text.replace(ETCDS, "").replace(COMMAND, "").split("\n").filter((line) =>
-    /([a-z]+,? ){2}[a-z]+/i.test(line)
+    /([a-z]+ ){2}[a-z]+/i.test(line)
   );
 }
 

@@ -14,12 +14,12 @@ async function startOnTerminal(bench: Bench, { firstPort, controlPort }: Termina
     ...TASK,
     "cluster",
     "start",
-    `--first-port=${firstPort}`,
+    ...flags.includes("-f") ? [] : [`--first-port=${firstPort}`],
     "-p",
     `${controlPort}`,
     ...flags,
   ];
-  const env = { INIT_CWD: bench.root, ETCD_SNAPSHOT_CONT: "5" };
+  const env = { INIT_CWD: bench.root, ETCD_SNAPSHOT_CONT: "5", NO_COLOR: "" };
   const screen = new MemberProcess(
     "script",
     ["-qec", `exec ${words.map(shellWord).join(" ")}`, "/dev/null"],
@@ -83,5 +83,26 @@ toolTest(
       const screen = await startOnTerminal(bench, new Terminal(bench), "--members=1", "--raw-logs");
 
       assert.match(screen.output, /etcd1 \|.*"msg":"starting local member"/);
+    }),
+);
+
+toolTest(
+  [LINUX, "script"],
+  "a Procfile's members get such lines too, and its other processes print as under goreman",
+  () =>
+    withBench(async (bench) => {
+      const terminal = new Terminal(bench), file = `${bench.root}/Procfile`;
+      const [client, peer] = [terminal.url(1), terminal.url(2)];
+      const urls =
+        `--listen-client-urls ${client} --advertise-client-urls ${client} --listen-peer-urls ${peer}`;
+      Deno.writeTextFileSync(file, `etcd1: etcd --name solo ${urls}\nweb: echo ready; sleep 1000\n`);
+
+      const screen = await startOnTerminal(bench, terminal, "-f", file);
+
+      await screen.printed(/solo is the leader/);
+      assert.match(screen.output, /web \|\S* ready/);
+      assert.match(screen.output, wrapped(/Warning: unrecognized environment variable/));
+      assert.doesNotMatch(screen.output, /etcdserver|u001b/);
+      assert.match(Deno.readTextFileSync(`${bench.root}/logs.flotilla/solo.log`), /etcdserver/);
     }),
 );

@@ -114,7 +114,7 @@ export class MemberServices {
     });
     const isByDefault = tracesByDefault(config);
     this.#trace = config.traceServed || isByDefault
-      ? new TraceStream(member, options.id, { isByDefault })
+      ? new TraceStream(member, options.id, { isByDefault, faults: network.faults })
       : null;
     this.#faults = new FaultControl({ ...parts, findLagging });
     const metrics = {

@@ -54,6 +54,24 @@ export interface TraceLine {
   readonly untold: number;
 }
 
+/** What the server adds to each line. Its times are milliseconds since 1970, by the member's clock. */
+export interface TraceStamp {
+  readonly atMs: number;
+  /** The last election that this member has won while it was watched. */
+  readonly elected?: { readonly term: Term; readonly atMs: number } | undefined;
+  /** The injected faults that this member applies, and when it last changed its cuts. */
+  readonly faults?: {
+    readonly cuts: readonly TracedLink[];
+    readonly delays: readonly (TracedLink & { readonly delayMs: number })[];
+    readonly cutAtMs: number;
+  } | undefined;
+}
+
+interface TracedLink {
+  readonly from: string;
+  readonly to: string;
+}
+
 export const GLANCE_CELLS_MAX = 64;
 const EVENT_COUNT_MAX = 64;
 

@@ -9,7 +9,6 @@ import { StateMachine } from "#core/member/replication/state_machine.ts";
 import { TRACE_PATH, TraceStream } from "#workers/deno/api/trace_stream.ts";
 import { SELF, WATCHED_VIEW } from "../../core/member/watched_view.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
-import { singleMemberFlags, withBench } from "../../support/tools.ts";
 import { withCluster } from "../../support/test_cluster.ts";
 
 /** A stub HTTP response. Set `writableLength` to simulate bytes that the client has not read. */

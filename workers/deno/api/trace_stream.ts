@@ -9,12 +9,14 @@
 
 import http from "node:http";
 import type { Input, Output } from "#core/member/io.ts";
-import { TraceCollector } from "#core/member/view/trace_line.ts";
+import { TraceCollector, type TraceStamp } from "#core/member/view/trace_line.ts";
 import { captionOf } from "#core/member/view/member_view.ts";
 import { lastSetupIndex, withJoinLeases } from "#core/member/view/setup.ts";
 import { LOG_CELLS_MAX, type LogCell, type MemberView } from "#core/member/view/view.ts";
 import type { Member } from "#core/member/member.ts";
-import type { MemberId } from "#core/base/ids.ts";
+import { type MemberId, shortId } from "#core/base/ids.ts";
+import type { Link } from "#core/etcd/link_faults.ts";
+import { InjectedFaults } from "../peer/injected_faults.ts";
 
 export const TRACE_PATH = "/flotilla/trace";
 const BEAT_MS = 100;
@@ -39,8 +41,15 @@ export class TraceStream {
 
   readonly #beatMs: number;
   readonly #isByDefault: boolean;
+  readonly #faults: InjectedFaults;
+  #elected: TraceStamp["elected"];
 
-  constructor(member: TracedMember, self: MemberId, { beatMs = BEAT_MS, isByDefault = false } = {}) {
+  constructor(
+    member: TracedMember,
+    self: MemberId,
+    { beatMs = BEAT_MS, isByDefault = false, faults = new InjectedFaults() } = {},
+  ) {
+    this.#faults = faults;
     this.#isByDefault = isByDefault;
     this.#member = member;
     this.#beatMs = beatMs;
@@ -57,7 +66,12 @@ export class TraceStream {
 
   /** Adds a step of the member. Costs nothing without readers. */
   addStep(inputs: readonly Input[], outputs: readonly Output[]): void {
-    if (this.#readers.size > 0) this.#collector.addStep(inputs, outputs);
+    if (this.#readers.size === 0) return;
+    this.#collector.addStep(inputs, outputs);
+    for (const output of outputs) {
+      if (output.kind !== "trace" || output.event.kind !== "role" || output.event.role !== "leader") continue;
+      this.#elected = { term: output.event.term, atMs: Date.now() };
+    }
   }
 
   answer(response: http.ServerResponse): void {
@@ -101,6 +115,7 @@ export class TraceStream {
     const log = withJoinLeases(view.log).map((cell) => cell.index > shownIndex ? withoutData(cell) : cell);
     const setupIndex = lastSetupIndex(this.#oldestCells(view));
     const beat = JSON.stringify(this.#collector.takeLine({ ...view, log, setupIndex }));
+    const stamp = JSON.stringify(this.#stamp());
     for (const reader of this.#readers) {
       const { response } = reader;
       if (response.writableLength > WAITING_BYTES_MAX) {
@@ -108,9 +123,22 @@ export class TraceStream {
         if (reader.missed > MISSED_BEATS_MAX) response.destroy();
         continue;
       }
-      response.write(`{"beat":${beat},"missed":${reader.missed}}\n`);
+      response.write(`{"beat":${beat},"stamp":${stamp},"missed":${reader.missed}}\n`);
       reader.missed = 0;
     }
+  }
+
+  #stamp(): TraceStamp {
+    const { isActive, present: { cuts, delays }, cutAtMs } = this.#faults;
+    const shortened = <Kind extends Link>(link: Kind) => ({
+      ...link,
+      from: shortId(link.from),
+      to: shortId(link.to),
+    });
+    const faults = isActive
+      ? { cuts: cuts.map(shortened), delays: delays.map(shortened), cutAtMs }
+      : undefined;
+    return { atMs: Date.now(), elected: this.#elected, faults };
   }
 
   /** The committed start of the log, which a view has only while the log is short. */

@@ -10,6 +10,8 @@ const DELAYED_BYTES_MAX = 32 * 1024 * 1024;
 const OVERHEAD_BYTES = 512;
 
 export class InjectedFaults {
+  /** When the cuts last changed, in milliseconds since 1970. */
+  cutAtMs = 0;
   #present = NO_FAULTS;
   #delayedBytes = 0;
   readonly #listeners: (() => void)[] = [];
@@ -25,6 +27,7 @@ export class InjectedFaults {
 
   replace(faults: Faults): void {
     if (JSON.stringify(faults) === JSON.stringify(this.#present)) return;
+    if (JSON.stringify(faults.cuts) !== JSON.stringify(this.#present.cuts)) this.cutAtMs = Date.now();
     this.#present = faults;
     for (const listener of this.#listeners) listener();
   }

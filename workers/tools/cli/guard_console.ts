@@ -2,9 +2,9 @@
 
 import { terminalText } from "#core/base/plain_text.ts";
 
-/** The styles of paint.ts, on a terminal only: bold, faint and red, and their ends. */
+/** Those of paint.ts and of a Procfile's process names, on a terminal only: bold, faint, six colours and their ends. */
 // deno-lint-ignore no-control-regex -- they begin with a control character
-const OWN_STYLE = /(\x1b\[(?:1|2|22|31|39)m)/;
+const OWN_STYLE = /(\x1b\[(?:1|2|22|3[1-69])m)/;
 
 export function guardConsole(): void {
   for (const [method, stream] of [["log", Deno.stdout], ["error", Deno.stderr]] as const) {

@@ -62,6 +62,11 @@ export class ClusterOperator {
     return this.procfileLinks?.complete(known) ?? known;
   }
 
+  /** When the relays last cut or mended a link. */
+  get cutAtMs(): number | undefined {
+    return this.cluster.network.cutAtMs;
+  }
+
   /** The status, with the members that can reach the leader and have not caught up with it. */
   async statusWithProgress(): Promise<LocalStatus> {
     const { cluster, status } = this;

@@ -227,6 +227,6 @@ export class ClusterRunner {
     const { write, isColoured } = this.#options;
     const width = Math.max(...this.names.map((name) => name.length));
     const prefix = `${new Date().toTimeString().slice(0, 8)} ${entry.name.padStart(width)} |`;
-    write(`${isColoured ? `\x1b[1;${COLOURS[index % COLOURS.length]}m${prefix}\x1b[0m` : prefix} ${line}`);
+    write(`${isColoured ? `\x1b[${COLOURS[index % COLOURS.length]}m${prefix}\x1b[39m` : prefix} ${line}`);
   }
 }

@@ -21,6 +21,7 @@ const BODY_BYTES_MAX = 16_384;
 export interface Shown extends Pick<ClusterOperator, "status" | "act"> {
   /** For a cluster that does not follow its members by itself. */
   readonly beforeStatus?: () => Promise<void>;
+  readonly cutAtMs?: number | undefined;
 }
 
 export class PageControl {
@@ -72,7 +73,7 @@ export class PageControl {
   }
 
   #statusFor(origin: string): LocalStatus {
-    const { status } = this.#cluster;
+    const status = { ...this.#cluster.status, cutAtMs: this.#cluster.cutAtMs };
     if (this.#bridges === null) return status;
     const access = { secret: this.#token, origin, signal: this.#abort.signal };
     for (const { clientUrl } of status.members) {

@@ -70,9 +70,8 @@ function networkOf(placement: Placement, roster: Roster | null | undefined): Rel
   const planned = placedPlan(placement).layout ??
     { sites: [{ name: sites[0]!.name, members: [] }], roundTrips: [] };
   const layout = { ...planned, sites: roster?.layout.sites ?? planned.sites };
-  const isSite = (name: string) => layout.sites.some((site) => site.name === name);
   return new RelayNetwork(
-    { ...layout, roundTrips: layout.roundTrips.filter(({ a, b }) => isSite(a) && isSite(b)) },
+    layout,
     new Map(sites.map(({ name }, index) => [name, roundTripsMs[index]![index]!])),
   );
 }

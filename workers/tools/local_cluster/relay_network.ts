@@ -25,17 +25,34 @@ interface Node {
 }
 
 export class RelayNetwork {
-  layout: SiteLayout;
+  /** When a link was last cut or mended, in milliseconds since 1970. */
+  cutAtMs: number | undefined;
   links: ClusterLinks = HEALTHY_LINKS;
   /** While false, only injected delays apply. */
   hasDistances = true;
+  #layout!: SiteLayout;
+  readonly #roundTrips: SiteLayout["roundTrips"];
   readonly #localRoundTripsMs: ReadonlyMap<string, number>;
   readonly #nodes = new Map<MemberId, Node>();
 
   /** @param localRoundTripsMs inside each site. */
   constructor(layout: SiteLayout, localRoundTripsMs: ReadonlyMap<string, number> = new Map()) {
+    this.#roundTrips = layout.roundTrips;
     this.layout = layout;
     this.#localRoundTripsMs = localRoundTripsMs;
+  }
+
+  get layout(): SiteLayout {
+    return this.#layout;
+  }
+
+  /** A layout has no empty site. One that gets a member again has its first round trips. */
+  set layout({ sites, roundTrips }: SiteLayout) {
+    const isSite = (name: string) => sites.some((site) => site.name === name);
+    const byPair = new Map(
+      [...this.#roundTrips, ...roundTrips].map((trip) => [[trip.a, trip.b].sort().join("\n"), trip]),
+    );
+    this.#layout = { sites, roundTrips: [...byPair.values()].filter(({ a, b }) => isSite(a) && isSite(b)) };
   }
 
   /**
@@ -70,7 +87,9 @@ export class RelayNetwork {
   }
 
   apply(action: LinkAction): void {
+    const { cuts } = this.links;
     this.links = linksAfter(this.links, action, { members: [...this.#nodes.keys()], base: NO_DELAY });
+    if (this.links.cuts.length !== cuts.length) this.cutAtMs = Date.now();
     // A partition that replaces another one first mends every link. Nothing may slip through in between.
     queueMicrotask(() => this.#nodes.forEach(({ relay }) => relay.refresh()));
   }
