@@ -60,6 +60,7 @@ const CASES: Partial<Record<AlertName, readonly (readonly [series: string, bad: 
   EtcdHashesDiffer: [["etcd_hashkv_distinct{N}", "2x200", HEALTHY]],
   EtcdMemberWithoutLeader: [["etcd_server_has_leader{E}", "1x140 0x20", "1x149 0x20"]],
   EtcdTwoLeaders: [["etcd_server_is_leader{E,n='1'}", HEALTHY], ["etcd_server_is_leader{E,n='2'}", HEALTHY, "0x200"]],
+  EtcdFarLeader: [["etcd_server_is_leader{E}", HEALTHY, "0x200"]],
   EtcdRevisionWentBack: [["etcd_debugging_mvcc_current_revision{E,n='1'}", "900x140 5x20", "900+1x200"], ["etcd_debugging_mvcc_current_revision{E,n='2'}", "900x140 1x20"]],
   EtcdPeerUnreachable: [["etcd_network_peer_sent_failures_total{E}", "0+600x200", "0x130 600x70"]],
   EtcdLeaderChanges: [["etcd_server_leader_changes_seen_total{E}", "1x140 2+1x4 6x20", "1x140 2+1x2 4x20"]],
@@ -100,7 +101,7 @@ toolTest(
   "promtool accepts the rules and the dashboard's queries, and alerts fire at their thresholds",
   () =>
     withBench(async (bench) => {
-      const site = await unpacked(bench);
+      const site = await unpacked(bench, loopbackForm({ farMachines: ["a", "b"] }));
       const write = (name: string, value: unknown) =>
         Deno.writeTextFileSync(`${site.folder}/monitoring/${name}`, JSON.stringify(value));
       const { panels } = JSON.parse(Deno.readTextFileSync(`${site.folder}/monitoring/grafana.json`));

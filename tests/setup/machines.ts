@@ -79,24 +79,33 @@ export class TestDeployment {
   readonly folder: string;
   readonly machines: readonly Machine[];
 
-  private constructor(readonly bench: Bench, form: SetupForm, programs: Programs) {
+  private constructor(readonly bench: Bench, machines: readonly SetupMachine[], programs: Programs) {
     this.folder = `${bench.root}/etcd-setup`;
-    this.machines = form.machines.map((machine) => new Machine(this, { ...machine, programs }));
+    this.machines = machines.map((machine) => new Machine(this, { ...machine, programs }));
   }
 
-  static async unpack(bench: Bench, form: SetupForm, programs: Programs): Promise<TestDeployment> {
+  static unpack(bench: Bench, form: SetupForm, programs: Programs): Promise<TestDeployment> {
     const review = reviewOf(form, "en");
     assert(review.kind === "files", JSON.stringify(review));
-    const site = new TestDeployment(bench, form, programs);
+    const files = review.files.map(({ path, text, isExecutable }) => (
+      { name: `etcd-setup/${path}`, bytes: utf8(text), isExecutable }
+    ));
+    return TestDeployment.fromArchive(bench, { archive: tar(files, 1e9), machines: form.machines }, programs);
+  }
+
+  /** The archive is as the page saves it. */
+  static async fromArchive(
+    bench: Bench,
+    { archive, machines }: { archive: Uint8Array; machines: readonly SetupMachine[] },
+    programs: Programs,
+  ): Promise<TestDeployment> {
+    const site = new TestDeployment(bench, machines, programs);
     for (const folder of [site.folder, `${bench.root}/bin`]) Deno.mkdirSync(folder, { recursive: true });
     for (const [name, text] of Object.entries(STAND_INS)) {
       Deno.writeTextFileSync(`${bench.root}/bin/${name}`, `#!/bin/sh\n${text}\n`, { mode: 0o755 });
     }
-    const files = review.files.map(({ path, text, isExecutable }) => (
-      { name: path, bytes: utf8(text), isExecutable }
-    ));
-    Deno.writeFileSync(`${bench.root}/setup.tar`, tar(files, 1e9));
-    await succeeded(site.run("tar -xf ../setup.tar"));
+    Deno.writeFileSync(`${bench.root}/setup.tar`, archive);
+    await succeeded(site.run("tar -xf ../setup.tar -C .."));
     return site;
   }
 

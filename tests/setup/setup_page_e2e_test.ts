@@ -93,7 +93,6 @@ browserTest(
     await page.getByRole("button", { name: "DNS", exact: true }).click();
     await page.getByRole("button", { name: "For production" }).click();
     await page.getByRole("button", { name: "Use a static list" }).click();
-    await page.getByRole("button", { name: "Use TLS" }).click();
 
     await page.getByLabel("File", { exact: true }).selectOption(
       "all/etc/systemd/system/etcd.service.d/corruption-check.conf",

@@ -10,7 +10,7 @@ import { open, press, row } from "./page_steps.ts";
 const STILL = { opens: "blank", reducedMotion: "reduce" } as const;
 
 pageTest("a row plays, offers recovery, and opens in Watch", STILL, async ({ page, url }) => {
-  await open(page, `${url}#/lab?sites=3+1L`);
+  await open(page, `${url}#/lab?sites=3+1L`, { folds: ["survive", "fast", "fit"] });
   await page.locator("[data-outcome=stop] [data-recovery=restore-only]").waitFor();
   await expect(page.getByRole("button", { name: "Play it" })).toHaveCount(0);
   await press(page, "Show the steps");
@@ -31,9 +31,8 @@ pageTest("a row plays, offers recovery, and opens in Watch", STILL, async ({ pag
     anchors.length > 3 && anchors.every((id) => essayQuestions().en.some((one) => one.id === id)),
     `${anchors}`,
   );
-  await press(page, "Verify on my machine");
+  await page.getByText("Try this loss on real processes").click();
   await page.getByText("Expect A: OK, B: not served, C: OK.").waitFor();
-  await press(page, "Close");
 
   await page.waitForURL(/sites=2\+2\+1/);
   await press(page, "Open in Watch");
@@ -46,10 +45,9 @@ pageTest(
   "requirements and a workload lead to a placement, its flags and Set up",
   STILL,
   async ({ page, url }) => {
-    await open(page, `${url}#/lab/planner?zone=0&zones=2&links=own&rtt=90-180.5-170&disk=hard`);
-    await page.getByText("Surviving a site takes three sites.").waitFor();
-    await press(page, "3");
-    await press(page, "Use 1+1+1");
+    await page.goto(`${url}#/lab/planner?zone=0&zones=2&links=own&rtt=90-180.5-170&disk=hard`);
+    await page.locator("[data-impossible]").getByText("Surviving a site takes three sites").waitFor();
+    await page.getByLabel("Members per site").fill("A, B, C");
     await page.getByRole("button", { name: "Disk too slow" }).waitFor();
 
     await press(page, /^Workload/);
@@ -57,7 +55,7 @@ pageTest(
     await page.getByRole("alert").getByText("like 30s").waitFor();
     await page.getByLabel("History limit").fill("none");
     await page.getByLabel("Writes per second").fill("0.5k");
-    await page.getByRole("button", { name: /Full in \d+ min/ }).waitFor();
+    await page.getByText("Without these flags, the database fills up.").waitFor();
     await page.getByText("--auto-compaction-retention=45m").waitFor();
 
     await page.getByRole("link", { name: "Set it up" }).click();

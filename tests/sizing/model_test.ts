@@ -16,7 +16,6 @@ import {
 } from "#core/teaching/sizing/model/description.ts";
 import { printBytes } from "#core/teaching/sizing/model/quantities.ts";
 import { ALL_PAIRS, placementWith } from "#core/teaching/sizing/model/round_trips.ts";
-import { type Requirements, smallestPlacement } from "#core/teaching/sizing/model/sizes_compared.ts";
 import { growthOf } from "#web/pages/sizing/fit/growth.ts";
 import { paintFor } from "#workers/tools/cli/paint.ts";
 import { descriptionReport } from "#workers/tools/sizing/report.ts";
@@ -153,29 +152,6 @@ Deno.test("a slow disk and a rate that the network forbids are flagged", () => {
   assert.equal(short({ disk: "hard" }), "Disk too slow");
   assert.equal(short({ writes: "1000", clients: "99" }), "Too many writes");
   assert.equal(short({ writes: "1000", clients: "100" }), "100–199 ms");
-});
-
-Deno.test("the smallest placement meets the requirements, or the one that fails is named", () => {
-  const chosen = (wanted: Partial<Requirements>) => {
-    const found = smallestPlacement(describeText("3"), {
-      failures: 1,
-      besidesSite: null,
-      siteCount: 3,
-      availability: null,
-      latencyMsMax: null,
-      ...wanted,
-    });
-    return typeof found === "string" ? found : printPlacement(found.placement);
-  };
-
-  assert.equal(chosen({ besidesSite: 0 }), "1+1+1");
-  assert.equal(chosen({ besidesSite: 1 }), "3+3+3");
-  assert.equal(chosen({ besidesSite: 1, siteCount: 5 }), "1+1+1+1+1");
-  assert.equal(chosen({ availability: 0.9999 }), "2+2+1");
-  assert.equal(chosen({ latencyMsMax: 2 }), "3");
-  assert.equal(chosen({ besidesSite: 0, siteCount: 2 }), "tolerance");
-  assert.equal(chosen({ availability: 0.9999, siteCount: 1 }), "availability");
-  assert.equal(chosen({ besidesSite: 0, latencyMsMax: 40 }), "latency");
 });
 
 Deno.test("--verify fails if other sites are served, or if a delay was not applied", () => {

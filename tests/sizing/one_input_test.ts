@@ -8,18 +8,17 @@ import { adviceFor } from "#core/teaching/sizing/model/advice.ts";
 import { capacityOf } from "#core/teaching/sizing/model/capacity.ts";
 import { clientTable } from "#core/teaching/sizing/model/client_view.ts";
 import { describe, describeText } from "#core/teaching/sizing/model/description.ts";
-import { ASSUMED, roundTripsAfterTyping } from "#core/teaching/sizing/model/round_trips.ts";
+import { ASSUMED } from "#core/teaching/sizing/model/round_trips.ts";
 import { PRESETS } from "#core/teaching/sizing/model/workload.ts";
-import { realCommands } from "#core/teaching/sizing/real_commands.ts";
-import { fieldsIn, queryOf, roundTripsIn } from "#web/pages/sizing/link.ts";
+import { verifyCommand } from "#core/teaching/sizing/real_commands.ts";
+import { queryOf, statedIn } from "#web/pages/sizing/link.ts";
 import { pageTest } from "../support/in_process.ts";
 import { assertShown } from "../support/shown.ts";
-import { open, press } from "./page_steps.ts";
+import { open, placementField, press } from "./page_steps.ts";
 
 const STILL = { opens: "blank", reducedMotion: "reduce" } as const;
 /** URLs that open the table, by the round-trip times that they show. */
 const STARTS = { zones: "#/sizing", regions: "#/lab/figures?links=regions" };
-const placementField = (page) => page.getByLabel(/Members per (site|zone)/);
 
 for (const [distance, address] of Object.entries(STARTS)) {
   pageTest(
@@ -50,8 +49,8 @@ for (const [distance, address] of Object.entries(STARTS)) {
   );
 }
 
-Deno.test("typing keeps the distances, and the address and the printed command give the same answers", () => {
-  const shownOnes = [
+Deno.test("the address and the printed command give the same answers as the description", () => {
+  const distances = [
     ASSUMED.zones,
     ASSUMED.regions,
     new Map(),
@@ -62,45 +61,27 @@ Deno.test("typing keeps the distances, and the address and the printed command g
   const placements = counts.slice(1).flatMap((a) => counts.flatMap((b) => counts.map((c) => [a, b, c])))
     .filter(([a, b, c]) => a >= b && b >= c).map((all) => all.filter(Boolean).join("+"));
   const answersOf = (description) => clientTable(description).map((row) => JSON.stringify(row));
-  for (const shown of shownOnes) {
+  for (const roundTrips of distances) {
     for (const text of [...placements, "3+1L", "fra=2, ams=2, lon=1"]) {
       const { sites } = parsePlacement(text).placement;
-      const set = describe({ sites, roundTrips: shown, fields: {} });
+      const described = describe({ sites, roundTrips, fields: { fsync: "4" } });
 
-      const typed = describe({
-        sites,
-        roundTrips: roundTripsAfterTyping({ text, sites }, shown),
-        fields: {},
-      });
-      const address = new URLSearchParams(`${queryOf(typed.stated, null)}`);
-      const reloaded = describe({
-        sites,
-        roundTrips: roundTripsIn(address, sites),
-        fields: fieldsIn(address),
-      });
-      const { verify } = realCommands(typed, clientTable(typed)[0]);
-      const [, words, rtt] = /sizing (.+?)(?: --rtt (.+))? --verify/.exec(verify.replaceAll("'", ""));
+      const reloaded = describe(statedIn(new URLSearchParams(`${queryOf(described.stated, null)}`)).stated);
+      const verify = verifyCommand(described);
+      const [, words, rtt, fsync] = /sizing (.+?)(?: --rtt (.+))? --fsync (.+) --verify/.exec(
+        verify.replaceAll("'", ""),
+      );
 
-      for (const other of [typed, reloaded, describeText(words, { rtt })]) {
-        assert.deepEqual(answersOf(other), answersOf(set), `${text} with ${[...shown]}: ${verify}`);
+      for (const other of [reloaded, describeText(words, { rtt, fsync })]) {
+        assert.deepEqual(
+          answersOf(other),
+          answersOf(described),
+          `${text} with ${[...roundTrips]}: ${verify}`,
+        );
       }
     }
   }
 });
-
-pageTest(
-  "a typed text that names regions sets the distances, and they stay",
-  STILL,
-  async ({ page, url }) => {
-    await open(page, `${url}#/sizing`);
-
-    await placementField(page).fill("5 nodes 3 regions");
-    await page.waitForURL(/rtt=regions/);
-    await placementField(page).fill("1+1+1");
-
-    await page.waitForURL(/sites=1\+1\+1&rtt=regions/);
-  },
-);
 
 Deno.test("a stated database size is held against the quota, with any preset and with or without keys", () => {
   for (const workload of PRESETS) {

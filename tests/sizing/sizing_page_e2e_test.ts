@@ -38,8 +38,9 @@ browserTest(
   async ({ page, url }) => {
     await openStill(page, `${url}#/lab?sites=3`, 390);
     await press(page, /Edit$/);
-    await press(page, "Help me choose");
-    await page.getByRole("dialog").getByRole("button", { name: "Use 1+1+1" }).click();
+    await page.getByRole("dialog").getByLabel("Members per site").fill("x, y, z");
+    await page.getByRole("dialog").getByRole("button", { name: "Zones" }).click();
+    await press(page, "Show the answers");
     await assertRow(page, "none", "3 ms | 5 ms | 5 ms");
   },
 );
@@ -83,7 +84,7 @@ browserTest(
 
 async function openStill(page: Page, address: string, width?: number): Promise<void> {
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await open(page, address, width);
+  await open(page, address, width === undefined ? {} : { width });
 }
 
 browserTest(
@@ -92,7 +93,7 @@ browserTest(
   async ({ page, url }) => {
     await openStill(page, `${url}#/lab?sites=1`);
     const boxes = () =>
-      page.locator("[data-answer], [data-part], main footer").evaluateAll((all) =>
+      page.locator("[data-sheet], [data-answer], [data-part], main footer").evaluateAll((all) =>
         all.map((one) => JSON.stringify(one.getBoundingClientRect()))
       );
     await page.getByLabel(/Members per (site|zone)/).fill("3 masters + 2");

@@ -47,7 +47,7 @@ pageTest(
 
     await page.getByLabel("Members per zone").fill(placement);
     await page.waitForURL(/eu-west-1/);
-    await open(page, `${page.url()}&seed=7`);
+    await open(page, `${page.url()}&seed=7`, { folds: ["fast"] });
 
     await assertShown(verdict, speedAnswer(describeText(placement), ANSWER_EN).title);
     await page.getByText("it is ignored: seed=7").waitFor();

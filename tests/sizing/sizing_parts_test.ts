@@ -13,24 +13,14 @@ import { footprintOf } from "#core/teaching/sizing/model/footprint.ts";
 import { describe, describeText, type Fields } from "#core/teaching/sizing/model/description.ts";
 import { spreadOver } from "#core/teaching/sizing/model/sizes_compared.ts";
 import { formFromQuery, formToQuery as setupQueryOf, sitesOf, withTutorial } from "#web/pages/setup/form.ts";
-import { sizingQuery } from "#web/pages/setup/sizing_link.ts";
+import { descriptionOf } from "#web/pages/setup/sizing_link.ts";
 import { withMemberIn } from "#web/pages/sizing/description/edit_sites.ts";
-import {
-  fieldsIn,
-  ignoredIn,
-  placementTextIn,
-  queryOf,
-  roundTripIn,
-  roundTripsIn,
-  withTableSettings,
-} from "#web/pages/sizing/link.ts";
+import { ignoredIn, queryOf, roundTripIn, statedIn, withTableSettings } from "#web/pages/sizing/link.ts";
 import { setupHash } from "#web/pages/sizing/setup_link.ts";
 import { hashOf, parseHash } from "#web/addresses/place.ts";
 
 function opened(link: string) {
-  const query = new URLSearchParams(link);
-  const { sites } = describeText(placementTextIn(query)!).placement;
-  return describe({ sites, roundTrips: roundTripsIn(query, sites), fields: fieldsIn(query) });
+  return describe(statedIn(new URLSearchParams(link)).stated);
 }
 
 Deno.test("released links show the round trips that they always have", () => {
@@ -175,7 +165,7 @@ Deno.test("an address names its page, and one without a page opens the playgroun
 Deno.test("dragging moves a member, and an emptied site disappears", () => {
   const voterIn = (site: number) => ({ site, isLearner: false });
   const after = (sites: Parameters<typeof placementOf>[0], to: number, moved?: PlacedMember) =>
-    printPlacement({ sites: withMemberIn(placementOf(sites).sites, to, moved) });
+    printPlacement({ sites: withMemberIn(placementOf(sites).sites, to, { moved }) });
 
   assert.equal(after([3, 2], 2, voterIn(0)), "2+2+1");
   assert.equal(after([1, 2, 2], 1, voterIn(0)), "3+2");
@@ -209,7 +199,10 @@ Deno.test("Set up gets a machine for each voter, in its site, and the timeouts f
   assert.deepEqual(far.timeouts, { heartbeatMs: 150, electionMs: 1_500 });
   assert.equal(printPlacement({ sites: sitesOf(far) }), "fra=2,lon=1");
   const chinese = formFor(placementOf([{ name: "北京", voters: 2 }, { name: "上海", voters: 1 }]));
-  assert.deepEqual([printPlacement({ sites: sitesOf(chinese) }), chinese.timeouts], ["2+1", null]);
+  assert.deepEqual([printPlacement({ sites: sitesOf(chinese) }), chinese.timeouts], ["2+1", {
+    heartbeatMs: 100,
+    electionMs: 1_000,
+  }]);
   assert.equal(printPlacement({ sites: sitesOf(formFor(placementOf([5]))) }), "5");
 });
 
@@ -228,7 +221,7 @@ Deno.test("the whole description returns from Set up, with the advice entered", 
     const { query } = parseHash(setupHash(before));
     const form = formFromQuery(setupQueryOf(withTutorial(formFromQuery(query), "local")));
 
-    const after = opened(`${sizingQuery(form, query.get("sizing")!)}`);
+    const after = opened(`${queryOf(descriptionOf(form, query.get("sizing")!).stated, null)}`);
 
     assert.deepEqual(
       after,

@@ -12,7 +12,7 @@ import { backlogUnderLoad, keepsUp } from "#core/teaching/sizing/measured/heavy_
 import { finish, runTask, tableTasks } from "#core/teaching/sizing/mod.ts";
 import { describe, describeText, usualCluster } from "#core/teaching/sizing/model/description.ts";
 import { availabilityOf, everySize, linkCeilingOf } from "#core/teaching/sizing/model/sizes_compared.ts";
-import { fieldsIn, roundTripsIn, withTableSettings } from "#web/pages/sizing/link.ts";
+import { statedIn, withTableSettings } from "#web/pages/sizing/link.ts";
 import { TableCheck } from "#web/pages/sizing/table/table_check.ts";
 import { downtimePlot } from "#web/pages/sizing/table/downtime_plot.ts";
 import { hasZones, inZones } from "#web/pages/sizing/zone_words.ts";
@@ -73,10 +73,7 @@ Deno.test("the CSV has the table's downtime, and simulated failures add up to th
 Deno.test("a released link to the table keeps its downtime and its distances", () => {
   const fiveOf = (link: string) => {
     const query = withTableSettings(new URLSearchParams(link));
-    const { sites } = describeText(query.get("sites")!).placement;
-    return everySize(
-      describe({ sites, roundTrips: roundTripsIn(query, sites), fields: fieldsIn(query) }),
-    )[4]!;
+    return everySize(describe(statedIn(query).stated))[4]!;
   };
 
   assert.deepEqual(downtimes([fiveOf("up=99"), fiveOf("shared=zone&groups=1")]), ["5.2 min", "8.8 h"]);

@@ -5,13 +5,11 @@ import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import { pageTest } from "../support/in_process.ts";
 import { assertShown, expect } from "../support/shown.ts";
-import { open, press } from "./page_steps.ts";
+import { headline as verdict, open, placementField, press } from "./page_steps.ts";
 
 const STILL = { opens: "blank", reducedMotion: "reduce" } as const;
 const START = "#/lab?sites=1";
 
-const placementField = (page: Page) => page.getByLabel(/Members per (site|zone)/);
-const verdict = (page: Page) => page.locator("[data-answer=survive] h2");
 const notice = (page: Page) => page.locator("[data-no-answer]");
 const setUp = (page: Page) => page.getByRole("link", { name: /^Set/ });
 const parameter = (page: Page, name: string) => () => new URLSearchParams(page.url().split("?")[1]).get(name);
@@ -31,6 +29,7 @@ const REFUSED = {
   "2 nodes + 1 arbiter": "“arbiter”",
   "两台，三个节点": "“台” and “节点”",
   "三台，三副本": "“台” and “副本”",
+  "2 DCs of 3 nodes": "“2 DCs” and “3 nodes”",
   "两地三中心": "How many members",
   "5 nodes in 3 regions or so": "“or”",
 };
@@ -51,8 +50,9 @@ pageTest(
       assert.equal(await verdict(page).isVisible(), false, text);
       assert.ok((await notice(page).innerText()).includes(why), text);
       await assertShown(() => page.url(), before);
-      await press(page, "Copy link");
-      assert.equal(page.url(), before);
+      for (const name of ["Copy link", "Copy as text", "Print"]) {
+        await expect(page.getByRole("button", { name, exact: true })).toBeDisabled();
+      }
     }
   },
 );
@@ -187,20 +187,15 @@ pageTest("a refused second placement withdraws only the comparison", STILL, asyn
 });
 
 pageTest(
-  "“Help me choose” withdraws its advice, and forgets the beginning of a refused text",
+  "a refused limit withdraws the recommendation, and the address keeps the earlier one",
   STILL,
   async ({ page, url }) => {
-    await open(page, `${url}#/lab/planner?within=20`);
-    const field = page.getByRole("dialog").getByRole("textbox").last();
-    const use = page.getByRole("dialog").getByRole("button", { name: /^Use/ });
+    await open(page, `${url}#/lab/planner?within=20`, { folds: [] });
+    await press(page, /^Limits/);
 
-    await type(page, field, "50 km");
-    assert.equal(await use.count(), 1);
-    await page.keyboard.press("Enter");
-    assert.equal(await use.count(), 0);
-    await press(page, "Close");
-    await press(page, "Help me choose");
+    await type(page, page.getByLabel("Slowest write"), "50 km\n");
 
-    await expect(field).toHaveValue("20 ms");
+    assert.equal(await verdict(page).isVisible(), false);
+    await assertShown(parameter(page, "latency"), "20");
   },
 );

@@ -19,6 +19,11 @@ async function verify(placement: string, ...flags: string[]): Promise<void> {
 
   assert.equal(code, 0, new TextDecoder().decode(stderr));
   const { rows, measured }: Record<"rows" | "measured", Row[]> = JSON.parse(new TextDecoder().decode(stdout));
+  const { name, version } = JSON.parse(new TextDecoder().decode(stdout)).server;
+  assert.match(
+    `${name} ${version}`,
+    flags.includes("--etcd") ? /^etcd 3\.\d\.\d+$/ : /^Flotilla 0\.\d+\.\d+$/,
+  );
   const outcome = ({ loss, writes }: Row) => `${loss} ${writes}`;
   assert.deepEqual(measured.map(outcome), rows.map(outcome));
   for (const [at, { loss, clients }] of measured.entries()) {

@@ -8,7 +8,9 @@ let { text }: { readonly text: string } = $props();
 {#each text.split("\n") as line, at (at)}<span class="line">
     {#each line.split(/( +)(?!\\$)/) as word, part (part)}{#if word.trim() === ""}{word}{:else}<span
           class="word break-anywhere">
-          {#each word.split(/(?<=,)/) as item, place (place)}{#if place > 0}<wbr />{/if}{item}{/each}
+          {#each word.split(/(?<=,)/) as item, place (place)}{#if place > 0}<wbr />{/if}<span class="word">
+              {item}
+            </span>{/each}
         </span>{/if}{/each}
   </span>{/each}
 

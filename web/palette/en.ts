@@ -38,7 +38,7 @@ export const paletteEn = {
   keywords: {
     playground: "browser, Web Worker, IndexedDB, BroadcastChannel, visualization",
     lab:
-      "estimate, Kubernetes, memory, disk size, table, latency, p99, data center, data centre, availability zone",
+      "estimate, Kubernetes, memory, disk size, table, latency, p99, data center, data centre, availability zone, recommend a placement, change availability or uptime, 99.9",
     setup: "deno task member, TCP, set up, install, deploy, systemd, Docker",
     glossary: "terms, terminology, vocabulary, definitions",
     "election": "how it works, candidate, vote, split vote, random timeout",

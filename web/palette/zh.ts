@@ -39,7 +39,7 @@ export const paletteZh: PaletteStrings = {
     election: "选主 选举过程 选举原理 候选者 投票 平票 随机超时",
     commit: "选举限制 日志落后",
     prevote: "任期增加 分区恢复",
-    lab: "容量规划 估算 内存 磁盘大小 容错表 时延 机房 可用区",
+    lab: "容量规划 估算 内存 磁盘大小 容错表 时延 机房 可用区 推荐方案 修改可用性 在线率 99.9",
     setup: "安装 部署",
     "your-turn": "练习 习题 动手设计",
     "meet-the-crew": "入门 简介 写请求转发",

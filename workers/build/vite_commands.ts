@@ -17,6 +17,8 @@ import { pathOf, SITE } from "../command/project.js";
 import { listenProblem, PORTS } from "../command/site/serve.js";
 import { encodeSite, readSite, type Site, writeSite } from "../command/site/site_files.js";
 import { requireSite } from "../command/site/require_site.js";
+import { withCommand } from "../command/site/site_server.js";
+import { IN_CLONE } from "../command/flags/typed_command.js";
 import { openBrowser } from "../command/site/open_browser.js";
 import { alreadyRunningText, flotillaAt, otherPortText } from "./taken_port.ts";
 import { buildInMemory } from "./memory_build.ts";
@@ -162,7 +164,7 @@ async function serveBuild({ flags }: ArgumentsOf<typeof PREVIEW>): Promise<void>
   const site = await siteToPreview(resolve(pathOf("web"), flags.outDir));
   // Vite reads each file when it is requested, so it gets a copy that no build replaces.
   const outDir = privateFolder();
-  writeSite(outDir, site);
+  writeSite(outDir, withCommand(site, IN_CLONE));
   const server = await preview({ ...configOf(flags), preview: serverOptions(flags), build: { outDir } })
     .catch((error) => cannotListen(error, flags));
   server.printUrls();

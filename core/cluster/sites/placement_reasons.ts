@@ -29,6 +29,7 @@ const ENGLISH = {
     `A placement can have up to ${max} members. Write the members per site, like 2+2+1.`,
   placementTooWide: (max: number) => `A placement can have up to ${max} sites, like 1+1+1+1+1.`,
   placementWithoutVoter: () => "A cluster needs at least one voter. Learners (L) do not vote: try 3+1L.",
+  siteNamesUnreadable: () => "Write the sites’ names with commas and without counts, like dc1,dc2,cloud.",
   siteEmpty: (name: string) => `Site ${name} has no members. Leave it out, like 2+1.`,
   siteWithoutCount: (name: string) =>
     `How many members are in “${name}”? Give each site a number, like room1=2,room2=2,room3=1.`,
@@ -68,6 +69,7 @@ export const PLACEMENT_REASONS_ZH: PlacementPhrases = {
   placementTooLarge: (max) => `最多 ${max} 个成员。请写出每个站点的成员数，例如 2+2+1。`,
   placementTooWide: (max) => `最多 ${max} 个站点，例如 1+1+1+1+1。`,
   placementWithoutVoter: () => "集群至少需要一个投票成员。学习者（L）不投票，可以试试 3+1L。",
+  siteNamesUnreadable: () => "请用逗号列出站点名，不要写成员数，例如 北京,天津,上海。",
   siteEmpty: (name) => `站点 ${name} 没有成员，请去掉它，例如 2+1。`,
   siteWithoutCount: (name) => `“${name}”有几个成员？请给每个站点写上数量，例如 机房A=2,机房B=2,机房C=1。`,
   siteNameInvalid: (name, max) =>

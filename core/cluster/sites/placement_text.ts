@@ -5,7 +5,8 @@ import { Failure, type Reason } from "../../base/reason.ts";
 import { MEMBER_COUNT_MAX } from "../identity.ts";
 import type { Described } from "./phrasing/groups.ts";
 import { describedBy } from "./phrasing/meaning.ts";
-import { quotable } from "./phrasing/words.ts";
+import { isCounting } from "./phrasing/name_list.ts";
+import { quotable, wordsIn } from "./phrasing/words.ts";
 import {
   defaultRoundTripMs,
   type Distance,
@@ -52,7 +53,31 @@ export function parsePlacement(text: string, roundTrips = ""): ParsedPlacement {
 /** How far apart a placement says that its sites are: "zones" for "5 nodes in 3 zones". */
 export function distanceIn(text: string): Distance | null {
   const described = readSites(text);
-  return described.ok ? described.distance : null;
+  return described.ok && described.sites.length > 1 ? described.distance : null;
+}
+
+/** Sites without their counts: "dc1, dc2, cloud". Each gets one voter, until Sizing chooses how many. */
+export function parseSiteNames(text: string): ParsedPlacement {
+  if (text.length > TEXT_LENGTH_MAX) return failed(REASONS.siteNamesUnreadable());
+  const list = plain(text).replace(/ ?[.。]$/, "");
+  const names = list.split(/[,;+/]/.test(list) ? / ?[,;+/] ?/ : " ");
+  if (names.some((name) => /[=:]/.test(name) || isCounting(wordsIn(name)))) {
+    return failed(REASONS.siteNamesUnreadable());
+  }
+  if (names.length > SITE_COUNT_MAX) return failed(REASONS.placementTooWide(SITE_COUNT_MAX));
+  const placement = placementOf(names.map((name) => ({ name, voters: 1 })));
+  const error = errorIn(placement);
+  return error ? failed(error) : { ok: true, placement };
+}
+
+/** For a field that takes both: whether the text only names sites. 北京2，上海1 is a placement. */
+export function namesOnlySites(text: string): boolean {
+  const [named, placed] = [parseSiteNames(text), parsePlacement(text)];
+  if (!named.ok) return false;
+  if (placed.ok) return printPlacement(placed.placement) === printPlacement(named.placement);
+  // Without punctuation, any words would be names.
+  const { length } = named.placement.sites;
+  return length === 1 ? placed.error.kind === "siteWithoutCount" : /[,;+/]/.test(plain(text));
 }
 
 function readSites(text: string): ({ readonly ok: true } & Described) | ReturnType<typeof failed> {

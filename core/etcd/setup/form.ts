@@ -26,6 +26,8 @@ export interface SetupForm {
   readonly timeouts: { readonly heartbeatMs: number; readonly electionMs: number } | null;
   /** 1 to 9. */
   readonly machines: readonly SetupMachine[];
+  /** The names of machines so far from the others that clients should not use them, nor should they lead. */
+  readonly farMachines?: readonly string[];
   /** The etcd release that the generated deployment files (see production/) target. */
   readonly release: SetupRelease;
   readonly quotaBytes: number;
@@ -44,6 +46,11 @@ export type SetupRelease = (typeof SETUP_RELEASES)[number];
 /** Whether etcd still publishes fixes for it. Support for 3.4 ended in May 2026. */
 export function isSupported(release: SetupRelease): boolean {
   return release !== "3.4";
+}
+
+/** The client URLs to give to applications. */
+export function endpointsOf({ machines, farMachines = [] }: SetupForm): string[] {
+  return machines.filter(({ name }) => !farMachines.includes(name)).map(({ clientUrl }) => clientUrl);
 }
 
 /** What is the same on every member, and what Sizing advises. */

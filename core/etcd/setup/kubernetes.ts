@@ -3,7 +3,7 @@
 
 import { shellWord } from "../../base/shell_word.ts";
 import { clientCertificateFiles } from "./certificates.ts";
-import type { SetupForm } from "./form.ts";
+import { endpointsOf, type SetupForm } from "./form.ts";
 
 /** Kubernetes asks for features of etcd 3.5, which Flotilla's members have with this flag. */
 const RELEASE_NOTE = "# Start Flotilla's members with --etcd-release 3.5: Kubernetes requires it.\n";
@@ -15,7 +15,7 @@ export interface KubernetesFiles {
 }
 
 export function kubernetesFiles(form: SetupForm): KubernetesFiles {
-  const urls = form.machines.map(({ clientUrl }) => clientUrl);
+  const urls = endpointsOf(form);
   const files = clientCertificateFiles(form);
   const note = form.program === "flotilla" ? RELEASE_NOTE : "";
   const kubeadm = [

@@ -18,6 +18,15 @@ export interface Outage {
   readonly cut: Link | null;
 }
 
+/** What a cluster can be asked to survive, in the order in which it is worth surviving. */
+export const GOALS = [
+  { kind: "member", site: false, members: 1 },
+  { kind: "site", site: true, members: 0 },
+  { kind: "two-members", site: false, members: 2 },
+  { kind: "site+member", site: true, members: 1 },
+] as const;
+export type Goal = (typeof GOALS)[number]["kind"];
+
 export function lossesOf(siteCount: number): Loss[] {
   const sites = Array.from({ length: siteCount }, (_, site) => site);
   return [
@@ -142,4 +151,13 @@ export function votersLeft(
 ): number {
   const total = votersBySite.reduce((sum, count) => sum + count, 0);
   return Math.max(0, total - (lost.site ? Math.max(...votersBySite) : 0) - lost.members);
+}
+
+export function votersLeftAfter(votersBySite: readonly number[], goal: Goal): number {
+  return votersLeft(votersBySite, GOALS.find(({ kind }) => kind === goal)!);
+}
+
+export function survives(votersBySite: readonly number[], goal: Goal): boolean {
+  const total = votersBySite.reduce((sum, count) => sum + count, 0);
+  return votersLeftAfter(votersBySite, goal) >= majorityOf(total);
 }

@@ -7,22 +7,13 @@ import {
   placementOf,
   siteLetter,
 } from "../../cluster/sites/placement.ts";
-import { majorityOf } from "../../member/raft/quorum.ts";
-import { votersLeft } from "./losses.ts";
-
-/** In the order in which they are worth surviving. */
-const GOALS = [
-  { kind: "member", site: false, members: 1 },
-  { kind: "site", site: true, members: 0 },
-  { kind: "two-members", site: false, members: 2 },
-  { kind: "site+member", site: true, members: 1 },
-] as const;
+import { type Goal, GOALS, survives } from "./losses.ts";
 
 export interface BetterPlacement {
   /** Voters only. Sites keep their names and round trips. */
   readonly placement: Placement;
   /** The first kind of loss that this placement survives and the original does not. */
-  readonly survives: (typeof GOALS)[number]["kind"];
+  readonly survives: Goal;
   /** Voters gained or lost, by site. */
   readonly changes: readonly number[];
 }
@@ -75,7 +66,7 @@ export function namesFor({ sites }: Pick<Placement, "sites">, siteCount: number)
  * Every list of 1 to `lengthMax` positive counts with a sum of at most `sumMax`, the larger first counts
  * first.
  */
-export function compositions(sumMax: number, lengthMax: number): number[][] {
+function compositions(sumMax: number, lengthMax: number): number[][] {
   const all: number[][] = [];
   for (let first = sumMax; first >= 1 && lengthMax >= 1; first--) {
     all.push(...compositions(sumMax - first, lengthMax - 1).map((rest) => [first, ...rest]), [first]);
@@ -84,7 +75,7 @@ export function compositions(sumMax: number, lengthMax: number): number[][] {
 }
 
 function goalsMet(counts: readonly number[]): (typeof GOALS)[number][] {
-  return GOALS.filter((lost) => votersLeft(counts, lost) >= majorityOf(sum(counts)));
+  return GOALS.filter(({ kind }) => survives(counts, kind));
 }
 
 function sum(counts: readonly number[]): number {

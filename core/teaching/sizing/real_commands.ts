@@ -7,6 +7,7 @@ import { placedMembers, type Placement } from "#core/cluster/sites/placement.ts"
 import { printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";
 import type { ClientRow } from "./model/client_view.ts";
 import type { Description } from "./model/description.ts";
+import { DISK_FSYNC_MS } from "./model/disk.ts";
 import { timeoutFlags, timeoutsOf } from "./timeouts.ts";
 
 export interface RealCommands {
@@ -14,7 +15,6 @@ export interface RealCommands {
   readonly row: string;
   /** The sites that still have a voter to write through. If there is none, the leader's. */
   readonly sites: readonly number[];
-  readonly verify: string;
 }
 
 /** The flags that the table assumes. PreVote is etcd's default from 3.5 on. */
@@ -69,8 +69,17 @@ export function realCommands(
       assumedFlags(placement).join(" ")
     } -- sh -c '\n${script}'`,
     sites: asked.map(({ site }) => site),
-    verify: `${FLOTILLA} sizing ${cluster}${leader === 0 ? "" : ` --leader ${siteName(leader)}`} --verify`,
   };
+}
+
+/** Measures every row. It carries whatever decides the predictions. */
+export function verifyCommand({ placement, leader, fsyncMs }: Description): string {
+  return [
+    `${FLOTILLA} sizing ${placementWords(placement)}`,
+    leader > 0 && `--leader ${placement.sites[leader]!.name}`,
+    fsyncMs !== DISK_FSYNC_MS.ssd && `--fsync ${fsyncMs}ms`,
+    "--verify",
+  ].filter(Boolean).join(" ");
 }
 
 /** The placement and its round trips, as they follow `--sites`. */

@@ -16,13 +16,14 @@ import { getSession } from "#web/watch/state/session.ts";
 import type { SetupStrings } from "./en.ts";
 import TopBarContent from "#web/shell/TopBarContent.svelte";
 import BarQuorum from "#web/kit/BarQuorum.svelte";
+import { queryOf } from "../sizing/link.ts";
 import FindMethod from "./FindMethod.svelte";
-import { FIELD_LENGTH_MAX, formToQuery, isEncrypted, TUTORIAL_NAMES, type TutorialName } from "./form.ts";
+import { FIELD_LENGTH_MAX, isEncrypted, TUTORIAL_NAMES, type TutorialName } from "./form.ts";
+import LoadWarning from "./LoadWarning.svelte";
 import MachineTable from "./MachineTable.svelte";
 import MemberSettings from "./MemberSettings.svelte";
 import OutputPane from "./OutputPane.svelte";
 import SizePicker from "./SizePicker.svelte";
-import { describedSites, sizingQuery } from "./sizing_link.ts";
 import WarningBar from "./WarningBar.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { playWith } from "#web/pages/play_with.ts";
@@ -41,15 +42,14 @@ $effect.pre(() => {
 // URL updates are debounced, because browsers reject one per keystroke.
 const ADDRESS_MS = 250;
 $effect(() => {
-  const query = formToQuery(setup.form);
-  if (setup.origin !== "") query.set("sizing", setup.origin);
+  const { query } = setup;
   const { scope } = router;
   const timer = setTimeout(() => scope.keepQuery(query), ADDRESS_MS);
   return () => clearTimeout(timer);
 });
 
 const size = $derived(setup.form.machines.length);
-const sites = $derived(describedSites(setup.form, setup.origin));
+const sites = $derived(setup.description.placement.sites);
 const plan = $derived(setup.plan);
 const about = (prefixes: readonly string[]) =>
   plan.warnings.filter(
@@ -109,12 +109,13 @@ function fillFrom(name: string): void {
       </label>
     </div>
     <p class="lede">{text.subtitle}</p>
-    <section class="sizes columns ruled-strong">
+    {#if setup.origin !== ""}<LoadWarning {text} />{/if}
+    <section class="wide columns ruled-strong">
       <h3 class="text-sm">{text.members}</h3>
       <div>
         <SizePicker {text} />
         <p class="mt-8">
-          <a href={hashOf("lab", sizingQuery(setup.form, setup.origin))}>
+          <a href={hashOf("lab", queryOf(setup.description.stated, null))}>
             {text.survives(printPlacement({ sites }))}
           </a>
         </p>
@@ -137,10 +138,13 @@ function fillFrom(name: string): void {
           </div>{/each}
       </div>
     </section>
-    <section class="columns ruled-strong">
+    <section class="wide columns ruled-strong">
       <h3 class="text-sm">{text.machines}</h3>
       <div>
         <MachineTable {text} {language} />
+        {#if setup.form.farMachines?.length}<p class="sub mt-8 break-anywhere">
+            {text.far(setup.form.farMachines)}
+          </p>{/if}
         <div class="both columns middle mt-12">
           <span class="sub">{text.program}</span>
           <span class="seg" role="group" aria-label={text.program}>
@@ -209,7 +213,7 @@ section {
   grid-template-columns: 118px minmax(0, 1fr);
   padding: var(--s-16) 0;
 }
-.sizes {
+.wide {
   grid-template-columns: minmax(0, 1fr);
   gap: var(--s-6);
 }

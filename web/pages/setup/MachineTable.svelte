@@ -20,6 +20,9 @@ const FIELDS = [
   ["clientUrl", "client"],
 ] as const;
 
+const longest = (field: keyof SetupMachine) =>
+  Math.max(...setup.form.machines.map((machine) => machine[field].length));
+
 function isBad(machine: SetupMachine, field: keyof SetupMachine): boolean {
   const own = setup.plan.warnings.filter((warning) => warning.machine === machine.name).map(({ key }) => key);
   if (field === "name") return own.some((key) => key.startsWith("name."));
@@ -34,7 +37,9 @@ function suggestedFix(warning: SetupWarning): { readonly label: string; take(): 
 }
 </script>
 
-<table style:--name-length={Math.max(...setup.form.machines.map(({ name }) => name.length))}>
+<table
+  style:--name-length={longest("name")}
+  style:--url-length={Math.max(longest("peerUrl"), longest("clientUrl"))}>
   <thead>
     <tr>
       {#each FIELDS as [, column] (column)}<th class="nowrap" scope="col">
@@ -81,27 +86,36 @@ function suggestedFix(warning: SetupWarning): { readonly label: string; take(): 
 </div>
 
 <style>
-th {
-  padding: 0 var(--s-8) var(--s-4) 0;
+/* Each field is wide enough for the longest text of its column. A row that cannot hold them all wraps. */
+table,
+thead,
+tbody {
+  display: block;
 }
-td {
-  padding: 0 var(--s-8) var(--s-6) 0;
+tr {
+  --letter-width: 0.61em;
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--s-4) var(--s-6);
+  padding-bottom: var(--s-6);
 }
-td:last-child,
-th:last-child {
-  padding-right: 0;
+tr > * {
+  flex: 1 1 calc(var(--url-length) * var(--letter-width) + var(--s-16));
+  min-width: 0;
+  padding: 0;
+  font-size: var(--t-xs);
 }
-/* The port is the part of an address that matters most: both columns are wide enough to show it. */
-.name {
-  width: clamp(66px, var(--name-length) * 1ch + var(--s-16), 140px);
+tr > :first-child {
+  flex: 0 1 calc(var(--name-length) * var(--letter-width) + var(--s-16));
 }
-.id {
-  width: 104px;
+tr > :last-child {
+  flex: 0 0 10.5em;
 }
 .field {
   width: 100%;
   padding: 0 var(--s-6);
-  font-size: var(--t-xs);
+  font-size: inherit;
 }
 @media (max-width: 799.9px) {
   thead {
@@ -111,25 +125,14 @@ th:last-child {
     height: 1px;
     overflow: hidden;
   }
-  table,
-  tbody,
-  tr,
-  td,
-  td.name,
-  td.id {
-    display: block;
-    width: auto;
-  }
   tr {
+    display: block;
     padding: var(--s-8) 0 var(--s-12);
     border-top: 1px solid var(--line);
   }
-  td,
-  td.name,
-  td.id,
-  td:last-child {
+  tr > td {
     display: grid;
-    grid-template-columns: 108px minmax(0, 1fr);
+    grid-template-columns: 80px minmax(0, 1fr);
     align-items: center;
     gap: var(--s-8);
     padding: 0 0 var(--s-6);
@@ -137,7 +140,6 @@ th:last-child {
   td::before {
     content: attr(data-label);
     color: var(--ink-3);
-    font-size: var(--t-xs);
   }
 }
 </style>

@@ -3,9 +3,9 @@
 import { tuningFlags } from "#core/etcd/setup/flags.ts";
 import { isSupported, SETUP_RELEASES } from "#core/etcd/setup/mod.ts";
 import { hashOf } from "#web/addresses/place.ts";
+import { queryOf } from "../sizing/link.ts";
 import type { SetupStrings } from "./en.ts";
 import { getSetup } from "./setup.svelte.ts";
-import { sizingQuery } from "./sizing_link.ts";
 import WarningBar from "./WarningBar.svelte";
 
 let { text }: { text: SetupStrings["settings"] } = $props();
@@ -32,6 +32,6 @@ const flags = $derived(tuningFlags(setup.form).map(({ flag, value }) => `--${fla
   </ul>
   <p class="sub">
     {setup.origin === "" ? text.general : text.advised}
-    <a href={hashOf("lab", sizingQuery(setup.form, setup.origin), ["fit"])}>{text.change}</a>
+    <a href={hashOf("lab", queryOf(setup.description.stated, null), ["fit"])}>{text.change}</a>
   </p>
 </div>

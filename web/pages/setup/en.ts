@@ -44,6 +44,11 @@ export const setupEn = {
   deploy: "On your own machines",
   subtitle: "Fill in this form to get each machine’s commands. Flotilla and etcd take the same flags.",
   votersOnly: "These files start the voters. A learner can only join a running cluster.",
+  load: { full: "Your load does not fit this cluster.", tight: "Your load barely fits this cluster." },
+  far: (names: readonly string[]) =>
+    `Far from the others: ${
+      names.join(", ")
+    }. The clients’ endpoints leave that out, and an alert fires when the leader is there.`,
   addLearner: "How to add a member",
   settings: {
     title: "Settings",

@@ -1,7 +1,7 @@
 // The form as it is filled in: by a tutorial, by hand, or from a link. Pure functions; `planSetup` derives
 // the results.
 
-import { isPlacement, placementOf, type Site, siteLetter } from "#core/cluster/sites/placement.ts";
+import { isPlacement, placementOf, type Site } from "#core/cluster/sites/placement.ts";
 import { parsePlacement } from "#core/cluster/sites/placement_text.ts";
 import {
   MACHINE_COUNT_MAX,
@@ -10,6 +10,7 @@ import {
   type SetupMethod,
   TUTORIALS,
 } from "#core/etcd/setup/mod.ts";
+import { machineNamesOf } from "#core/teaching/sizing/model/deployment.ts";
 import { tuningIn, tuningQuery } from "../../addresses/setup.ts";
 import { withoutControls } from "#core/etcd/setup/controls.ts";
 
@@ -24,17 +25,14 @@ export const FIRST_FORM: SetupForm = TUTORIALS.tenNet;
 export const FIELD_LENGTH_MAX = 200;
 
 /**
- * The form with this many machines. Machines that were there before return unchanged. New ones continue from
- * the last: the next number in its name, and the next address, or on one machine the next ports.
+ * The form with this many machines. New ones continue from the last: the next number in its name, and the next
+ * address, or on one machine the next ports.
  * @param size 1 to 9.
- * @param spare machines that were removed, in their old places.
  */
-export function resized(form: SetupForm, size: number, spare: readonly SetupMachine[] = []): SetupForm {
+export function resized(form: SetupForm, size: number): SetupForm {
   const count = Math.min(MACHINE_COUNT_MAX, Math.max(1, Math.trunc(size)));
   const machines = form.machines.slice(0, count);
-  while (machines.length < count) {
-    machines.push(spare[machines.length] ?? nextMachine(machines, machines.at(-1)));
-  }
+  while (machines.length < count) machines.push(nextMachine(machines, machines.at(-1)));
   return { ...form, machines };
 }
 
@@ -94,11 +92,9 @@ function machinesIn(placementText: string): readonly SetupMachine[] {
   const parsed = parsePlacement(placementText);
   const sites = parsed.ok ? parsed.placement.sites.filter(({ voters }) => voters > 0) : [];
   if (sites.length <= 1) return resized(FIRST_FORM, sites[0]?.voters ?? FIRST_FORM.machines.length).machines;
-  // Names end up in host names and in the names of files.
-  const arePlain = sites.every(({ name }) => /^[a-z][a-z\d-]*$/i.test(name));
-  return sites.flatMap(({ name, voters }, site) =>
-    Array.from({ length: voters }, (_, i) => ({
-      name: `etcd-${(arePlain ? name : siteLetter(site)).toLowerCase()}-${i + 1}`,
+  return machineNamesOf(sites).flatMap((names, site) =>
+    names.map((name, i) => ({
+      name,
       peerUrl: `http://10.0.${site + 1}.${10 + i}:2380`,
       clientUrl: `http://10.0.${site + 1}.${10 + i}:2379`,
     }))
@@ -107,12 +103,17 @@ function machinesIn(placementText: string): readonly SetupMachine[] {
 
 /** The sites of machines that are all named like etcd-fra-1; one site otherwise. */
 export function sitesOf({ machines }: SetupForm): readonly Site[] {
-  const names = machines.map(({ name }) => /^etcd-(.+)-\d+$/.exec(name)?.[1] ?? "");
+  const names = machines.map(siteLabelOf);
   const placement = placementOf([...new Set(names)].map((name) => ({
     name: name.length === 1 ? name.toUpperCase() : name,
     voters: names.filter((other) => other === name).length,
   })));
   return (isPlacement(placement) ? placement : placementOf([machines.length])).sites;
+}
+
+/** "fra" for etcd-fra-1; empty for other names. */
+export function siteLabelOf({ name }: SetupMachine): string {
+  return /^etcd-(?<label>.+)-\d+$/.exec(name)?.groups?.label ?? "";
 }
 
 /** Whether any URL of this form needs certificates. */
@@ -135,17 +136,22 @@ function cut(text: string): string {
   return text.slice(0, FIELD_LENGTH_MAX);
 }
 
-function nextMachine(machines: readonly SetupMachine[], last: SetupMachine | undefined): SetupMachine {
+/** The machine after `last`, with a name and an address that none of `machines` has. */
+export function nextMachine(machines: readonly SetupMachine[], last: SetupMachine | undefined): SetupMachine {
   if (last === undefined) return FIRST_FORM.machines[0]!;
   // Members on one machine differ by port, members on several machines by address.
-  const before = machines.at(-2);
-  const isShared = before !== undefined && hostIn(before.peerUrl) === hostIn(last.peerUrl);
+  const isShared = machines.some((other) => other !== last && hostIn(other.peerUrl) === hostIn(last.peerUrl));
   const onward = (url: string) => (isShared ? nextPort(url) : nextHost(url));
-  return {
-    name: /\d$/.test(last.name) ? nextNumber(last.name) : `${last.name}2`,
-    peerUrl: onward(last.peerUrl),
-    clientUrl: onward(last.clientUrl),
-  };
+  let { name, peerUrl, clientUrl } = last;
+  for (let tries = 0; tries < machines.length; tries++) {
+    if (machines.some((other) => other.name === name)) {
+      name = /\d$/.test(name) ? nextNumber(name) : `${name}2`;
+    }
+    if (machines.some((other) => other.peerUrl === peerUrl)) {
+      [peerUrl, clientUrl] = [onward(peerUrl), onward(clientUrl)];
+    }
+  }
+  return { name, peerUrl, clientUrl };
 }
 
 /** The scheme, the host and the port of a URL. An IPv6 address has brackets, and colons between them. */

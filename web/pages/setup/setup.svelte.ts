@@ -10,38 +10,54 @@ import {
   type SetupMachine,
   type SetupPlan,
 } from "#core/etcd/setup/mod.ts";
+import { farSitesOf } from "#core/teaching/sizing/model/deployment.ts";
 import { tuningIn } from "../../addresses/setup.ts";
+import { queryOf } from "../sizing/link.ts";
 import {
   encrypted,
   FIELD_LENGTH_MAX,
   FIRST_FORM,
   formFromQuery,
-  resized,
+  formToQuery,
+  isEncrypted,
   type TutorialName,
   tutorialOf,
   withTutorial,
 } from "./form.ts";
 import { filesOf, kindsOf, type OutputFile, type OutputKind, underlinedTexts } from "./output.ts";
-import { describedSites } from "./sizing_link.ts";
+import { descriptionOf, machinesBySite } from "./sizing_link.ts";
+import { Spread } from "./spread.ts";
 
 const ORIGIN_LENGTH_MAX = 8_000;
 
 export class Setup {
-  form: SetupForm = $state.raw(FIRST_FORM);
+  /** The form as it was filled in. */
+  typed: SetupForm = $state.raw(FIRST_FORM);
   /** The query of the Sizing page that led here; empty if none did. */
   origin = $state("");
+  /** Until the visitor or a link chooses, the production files have TLS, and the commands are the tutorials'. */
+  isSchemeChosen = $state(false);
   #wantedKind: OutputKind = $state("commands");
+  /** Whether the production files were shown last. The health checks and Kubernetes' files then match them. */
+  #isForProduction = $state(false);
   /** The machine to show the files of; null for all. */
   machine: string | null = $state(null);
-  /**
-   * The last state of each machine, by place, so that changing the size from five to three and back loses
-   * nothing.
-   */
-  #spare: readonly SetupMachine[] = [];
+  #spread: Spread | null = null;
 
+  readonly description = $derived(descriptionOf(this.typed, this.origin));
+  /** The form as it is shown, and as the files have it. */
+  readonly form: SetupForm = $derived.by(() => {
+    const getsTls = this.#isForProduction && !this.isSchemeChosen && !isEncrypted(this.typed);
+    const bySite = machinesBySite(this.typed, this.description.placement.sites);
+    // Without a description, the distances between the sites are unknown.
+    const farSites = this.origin === "" ? [] : farSitesOf(this.description);
+    const farMachines = farSites.flatMap((site) => bySite[site]!).map(({ name }) => name);
+    return { ...(getsTls ? encrypted(this.typed, true) : this.typed), farMachines };
+  });
   readonly plan: SetupPlan = $derived(planSetup(this.form));
-  readonly tutorial: TutorialName | null = $derived(tutorialOf(this.form));
-  readonly kinds: readonly OutputKind[] = $derived(kindsOf(this.plan));
+  readonly tutorial: TutorialName | null = $derived(tutorialOf(this.typed));
+  /** The production files make their own certificates, so their TLS adds no tab. */
+  readonly kinds: readonly OutputKind[] = $derived(kindsOf(planSetup(this.typed)));
   readonly kind: OutputKind = $derived(this.kinds.includes(this.#wantedKind) ? this.#wantedKind : "commands");
   /** All files of this kind. */
   readonly files: readonly OutputFile[] = $derived(filesOf(this.plan, this.kind));
@@ -53,36 +69,51 @@ export class Setup {
 
   show(kind: OutputKind): void {
     this.#wantedKind = kind;
+    if (kind !== "checks" && kind !== "kubernetes") this.#isForProduction = kind === "review";
+  }
+
+  /** The address of the form. */
+  get query(): URLSearchParams {
+    const query = formToQuery(this.typed);
+    if (!this.isSchemeChosen) query.set("production", "tls");
+    if (this.origin !== "") query.set("sizing", this.origin);
+    return query;
   }
 
   /** A visitor who returns from Sizing with the same sites keeps the machines that they have typed. */
   open(query: URLSearchParams): void {
-    const sites = printPlacement({ sites: describedSites(this.form, this.origin) });
+    const sites = printPlacement(this.description.placement);
     const isReturn = query.has("sizing") && query.get("sites")?.replaceAll(" ", "+") === sites;
-    this.fill(isReturn ? { ...this.form, ...tuningIn(query) } : formFromQuery(query));
+    this.fill(isReturn ? { ...this.typed, ...tuningIn(query) } : formFromQuery(query));
+    if (!isReturn) this.isSchemeChosen = query.has("m") && query.get("production") !== "tls";
     this.origin = (query.get("sizing") ?? "").slice(0, ORIGIN_LENGTH_MAX);
   }
 
   fill(form: SetupForm): void {
-    this.form = form;
-    this.#spare = [];
+    this.typed = form;
+    this.#spread = null;
     this.machine = null;
   }
 
   fillFrom(name: TutorialName): void {
-    this.fill(withTutorial(this.form, name));
+    this.fill(withTutorial(this.typed, name));
+    this.isSchemeChosen = false;
   }
 
   /** @param size 1 to 9. */
   resize(size: number): void {
-    const { machines } = this.form;
-    this.#spare = [...machines, ...this.#spare.slice(machines.length)];
-    this.form = resized(this.form, size, this.#spare);
+    this.#spread ??= new Spread(this.description);
+    const { machines, description } = this.#spread.resize(this.typed, this.description, size);
+    // A machine that returns may be from before the last change of scheme.
+    const returning = encrypted({ ...this.typed, machines }, isEncrypted(this.typed)).machines;
+    const isKept = (machine: SetupMachine) => this.typed.machines.includes(machine);
+    this.typed = { ...this.typed, machines: machines.map((one, at) => isKept(one) ? one : returning[at]!) };
+    if (this.origin !== "") this.origin = `${queryOf(description.stated, null)}`;
     this.machine = null;
   }
 
   change(part: Partial<Omit<SetupForm, "machines">>): void {
-    this.form = { ...this.form, ...part };
+    this.typed = { ...this.typed, ...part };
   }
 
   want(part: ReviewPart, isWanted: boolean): void {
@@ -93,7 +124,8 @@ export class Setup {
   }
 
   encrypt(wanted: boolean): void {
-    this.form = encrypted(this.form, wanted);
+    this.typed = encrypted(this.typed, wanted);
+    this.isSchemeChosen = true;
   }
 
   changeMachine(place: number, part: Partial<SetupMachine>): void {
@@ -101,8 +133,11 @@ export class Setup {
       Object.entries(part).map(([field, text]) => [field, text.slice(0, FIELD_LENGTH_MAX)]),
     );
     const before = this.form.machines[place]?.name;
-    const machines = this.form.machines.map((machine, at) => at === place ? { ...machine, ...cut } : machine);
-    this.form = { ...this.form, machines };
+    // A URL is edited as it is shown, so the production tab's https then holds for every tab.
+    const isUrl = !("name" in part);
+    const edited = isUrl ? this.form.machines : this.typed.machines;
+    const machines = edited.map((machine, at) => at === place ? { ...machine, ...cut } : machine);
+    this.typed = { ...this.typed, machines };
     // Keep this machine selected while it is being renamed.
     if (this.machine === before) this.machine = machines[place]?.name ?? null;
   }

@@ -3,7 +3,8 @@
 import { getPage } from "#web/app/page.svelte.ts";
 import type { Refusal } from "#web/kit/edits.svelte.ts";
 import type { SizingStrings } from "./en.ts";
-import { explained, type Said } from "./refusals.ts";
+import { explained } from "./refusals.ts";
+import type { Said } from "./said.ts";
 import { getSizing } from "./sizing.svelte.ts";
 
 let { refusal, text }: { refusal: Refusal<Said>; text: SizingStrings } = $props();
@@ -25,7 +26,8 @@ const { label, why } = $derived(explained(refusal, { text, phrase: page.text.rea
 <style>
 .anchor {
   position: sticky;
-  top: var(--h-questions);
+  top: 0;
+  z-index: 1;
   height: 0;
 }
 h2 {

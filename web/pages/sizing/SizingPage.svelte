@@ -1,53 +1,53 @@
 <script module lang="ts">
-import { setSizing, Sizing } from "./sizing.svelte.ts";
+import { type Fold, FOLDS, setSizing, Sizing } from "./sizing.svelte.ts";
 
 // The description is still there when the visitor comes back from another page.
 const sizing = new Sizing();
 </script>
 
 <script lang="ts">
-// Sizing: one description of a cluster beside three answers. The address holds the description.
-import { fitAnswer } from "#core/teaching/sizing/answers/fit.ts";
-import { speedAnswer } from "#core/teaching/sizing/answers/speed.ts";
-import type { Part } from "#core/teaching/sizing/answers/summary.ts";
+// Sizing: one description of a cluster beside its sheet. The address holds the description.
+import { sheetOf } from "#core/teaching/sizing/answers/sheet.ts";
+import { refusalOf } from "#core/teaching/sizing/answers/shortfall.ts";
 import { tick, untrack } from "svelte";
 import { MediaQuery } from "svelte/reactivity";
 import { ESSAY_PATH, plainPath, TABLE_PATH } from "../../addresses/plain.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import { withTableSettings } from "./link.ts";
-import Actions from "./description/Actions.svelte";
+import { announced } from "#web/kit/announced.ts";
+import Dialog from "#web/kit/Dialog.svelte";
+import Spoken from "#web/kit/Spoken.svelte";
 import DescriptionCard from "./description/DescriptionCard.svelte";
 import DescriptionForm from "./description/DescriptionForm.svelte";
-import HelpMeChoose from "./description/HelpMeChoose.svelte";
-import Dialog from "#web/kit/Dialog.svelte";
+import SetUpButton from "./description/SetUpButton.svelte";
 import { sizingEn } from "./en.ts";
-import FitSection from "./fit/FitSection.svelte";
+import Folds from "./Folds.svelte";
+import { withPlannerSettings, withTableSettings } from "./link.ts";
 import NoAnswer from "./NoAnswer.svelte";
-import QuestionBar, { type Question, QUESTIONS } from "./QuestionBar.svelte";
+import AnswerSheet from "./sheet/AnswerSheet.svelte";
+import OtherSheetLink from "./sheet/OtherSheetLink.svelte";
+import SheetBar from "./sheet/SheetBar.svelte";
 import SizingNav from "./SizingNav.svelte";
-import SpeedSection from "./speed/SpeedSection.svelte";
-import SurviveSection from "./survive/SurviveSection.svelte";
 import SizesSection from "./table/SizesSection.svelte";
 import { hasZones, inZones } from "./zone_words.ts";
 import { sizingZh } from "./zh.ts";
-import { announced } from "#web/kit/announced.ts";
 
 const page = getPage();
 const { router } = page;
 const strings = $derived(page.language === "zh" ? sizingZh : sizingEn);
-const isZoned = $derived(hasZones(sizing.description) && hasZones(sizing.compared ?? sizing.description));
-// These two parts explain what a site is.
-const text = $derived(
-  isZoned ? { ...inZones(strings), choose: strings.choose, bySize: strings.bySize } : strings,
-);
+const isZoned = $derived(hasZones(sizing.asked) && hasZones(sizing.compared ?? sizing.asked));
+// The table's part explains what a site is.
+const text = $derived(isZoned ? { ...inZones(strings), bySize: strings.bySize } : strings);
 const guide = $derived(plainPath(ESSAY_PATH, page.language));
 const narrow = new MediaQuery("max-width: 959.9px");
 setSizing(sizing);
 
-const speed = $derived(speedAnswer(sizing.description, text.answers));
-const fit = $derived(fitAnswer(sizing.description, text.answers));
+const { result } = $derived(sizing);
+const sheet = $derived(result.kind === "placement" ? sheetOf(result, text) : null);
+const refusal = $derived(result.kind === "impossible" ? refusalOf(result, text) : null);
+const spoken = $derived(
+  sheet ? [sheet.headline, sheet.lead, sheet.missed ?? ""] : [refusal!.title, refusal!.text],
+);
 let main: HTMLElement | undefined = $state();
-let current: Question = $state("survive");
 
 $effect.pre(() => {
   const {
@@ -55,14 +55,16 @@ $effect.pre(() => {
     query,
   } = router.place;
   untrack(() => {
-    const opened = query.has("sites") ? null : part;
-    if (query.size > 0) sizing.open(opened === "figures" ? withTableSettings(query) : query);
+    const opened = query.has("sites") || query.has("choose") ? null : part;
+    if (opened === "planner") sizing.open(withPlannerSettings(query));
+    else if (query.size > 0) sizing.open(opened === "figures" ? withTableSettings(query) : query);
     else sizing.ignored = [];
-    if (opened === "figures") sizing.showsSizes = true;
-    sizing.dialog = opened === "planner" ? "choose" : null;
-    const question = QUESTIONS.find((question) => question === part);
-    if (question) void goTo(question, false);
+    if (opened === "figures") sizing.change({ showsSizes: true });
+    const fold = FOLDS.find((fold) => fold === part) ?? (query.has("vs") ? "survive" : null);
+    if (fold) void unfold(fold);
     else if (part && !["figures", "planner"].includes(part)) page.reportUnknown(["lab", part]);
+    // A link on this page has led to another sheet.
+    else if (main && !sizing.said.showsSizes) void showSheet();
   });
 });
 
@@ -74,88 +76,75 @@ $effect(() => {
   return () => clearTimeout(timer);
 });
 
-const sectionOf = (question: Question) => main?.querySelector(`[data-answer=${question}]`);
-
-async function goTo(question: Question, isSmooth = !page.reducedMotion): Promise<void> {
+async function unfold(fold: Fold): Promise<void> {
+  sizing.change({ showsSizes: false });
+  sizing.unfolded.add(fold);
   await tick();
-  sectionOf(question)?.querySelector("h2")?.focus({ preventScroll: true });
-  sectionOf(question)?.scrollIntoView({ behavior: isSmooth ? "smooth" : "auto" });
+  const head = main?.querySelector<HTMLElement>(`[data-fold=${fold}]`);
+  head?.focus({ preventScroll: true });
+  head?.scrollIntoView();
 }
 
-/** The workload changes only the last answer, so that answer comes into view with its editor. */
-async function reveal(part: string): Promise<void> {
+async function showSheet(): Promise<void> {
   await tick();
-  if (part === "workload") {
-    sectionOf("fit")?.scrollIntoView({ behavior: page.reducedMotion ? "auto" : "smooth" });
-  }
+  main?.querySelector<HTMLElement>("[data-sheet] h2")?.focus();
 }
 
-function edit(part: Part): void {
+function edit(part: Sizing["edited"]): void {
   sizing.edited = part;
-  if (narrow.current) sizing.dialog = "description";
-}
-
-function followScroll(): void {
-  const hasBegun = (question: Question) =>
-    (sectionOf(question)?.getBoundingClientRect().top ?? 0) < innerHeight / 2;
-  current = QUESTIONS.findLast(hasBegun) ?? "survive";
-}
-
-async function toggleSizes(): Promise<void> {
-  sizing.showsSizes = !sizing.showsSizes;
-  await tick();
-  if (sizing.showsSizes) main?.scrollTo(0, 0);
+  sizing.showsForm = narrow.current;
 }
 </script>
 
 <div class="page-layout">
-  <main class="page-main text-md" bind:this={main} onscroll={followScroll}>
+  <main class="page-main text-md" bind:this={main}>
     <h1 class="visually-hidden">{text.title}</h1>
-    <div class="side">
+    <div class="side not-printed">
       <div class="rail flex-column">
         <SizingNav current="cluster" language={page.language} />
         {#if narrow.current}
           <DescriptionCard {text} />
         {:else}
-          <DescriptionForm onedit={reveal} {text} />
-          <Actions {text} />
+          <DescriptionForm {text} />
+          <SetUpButton {text} />
         {/if}
       </div>
     </div>
     <div class="answers">
-      <QuestionBar {current} answers={{ fast: speed, fit }} {goTo} {toggleSizes} {text} />
+      <SheetBar {sheet} {text} />
+      <Spoken text={sizing.refusal ? "" : text.answers.sentences(spoken)} onlyChanges />
       {#if sizing.refusal}<NoAnswer refusal={sizing.refusal} {text} />{/if}
       <div class:withdrawn={sizing.refusal}>
         {#if sizing.ignored.length > 0}
-          <p class="warn break-anywhere mt-12" {@attach announced}>
+          <p class="warn break-anywhere mb-12" {@attach announced}>
             {text.editor.ignoredInLink(sizing.ignored)}
           </p>
         {/if}
-        {#if sizing.showsSizes}<SizesSection onexample={() => goTo("survive")} {guide} {text} />{/if}
-        <SurviveSection {text} />
-        <SpeedSection answer={speed} {edit} {guide} {text} />
-        <FitSection answer={fit} {edit} {guide} {text} />
+        {#if sizing.said.showsSizes}<SizesSection onexample={showSheet} {edit} {guide} {text} />{/if}
+        {#if result.kind === "placement"}
+          <AnswerSheet {result} sheet={sheet!} {text} />
+          <Folds advice={result.advice} {edit} {guide} {text} />
+        {:else}
+          <section class="card break-anywhere" data-impossible>
+            <h2 class="text-xl">{refusal!.title}</h2>
+            <p class="text-lg sub mt-4">{refusal!.text}</p>
+            <OtherSheetLink description={result.description} {text} />
+          </section>
+        {/if}
       </div>
-      {#if narrow.current}<Actions isPinned {text} />{/if}
-      <footer class="hstack wrap ruled">
+      <footer class="hstack wrap not-printed">
         <a class="quiet-link" href={guide}>{text.footer.guide}</a>
         <a class="quiet-link" href="{guide}#kubernetes">{text.footer.questions}</a>
         <a class="quiet-link" href={plainPath(TABLE_PATH, page.language)}>{text.footer.printable}</a>
-        <button type="button" class="sizes quiet-link accent-text" onclick={toggleSizes}>
-          {text.bySize.toggle}
-        </button>
       </footer>
+      {#if narrow.current}<SetUpButton isPinned {text} />{/if}
     </div>
-    {#if sizing.dialog === "description"}
-      <Dialog title={text.editor.title} close={() => (sizing.dialog = null)} {text}>
+    {#if sizing.showsForm}
+      <Dialog title={text.editor.title} close={() => (sizing.showsForm = false)} {text}>
         <DescriptionForm {text} />
-        <button type="button" class="btn primary big" onclick={() => (sizing.dialog = null)}>
+        <button type="button" class="btn primary big" onclick={() => (sizing.showsForm = false)}>
           {text.editor.done}
         </button>
-      </Dialog>
-    {:else if sizing.dialog === "choose"}
-      <Dialog title={text.choose.title} close={() => (sizing.dialog = null)} {text}>
-        <HelpMeChoose {text} />
       </Dialog>
     {/if}
   </main>
@@ -163,11 +152,12 @@ async function toggleSizes(): Promise<void> {
 
 <style>
 main {
-  --gutter: clamp(var(--s-16), 3.5vw, var(--s-48));
-  --h-questions: 56px;
+  --gutter: clamp(var(--s-8), 2vw, var(--s-48));
+  --sheet-side: clamp(var(--s-12), 3.5vw, var(--s-48));
   display: grid;
-  grid-template: max-content / max(280px, 50% - 460px) minmax(0, 1fr);
+  grid-template: max-content / max(300px, 50% - 460px) minmax(0, 1fr);
   padding: 0;
+  background: var(--sunken);
 }
 .side {
   border-right: 1px solid var(--line);
@@ -176,15 +166,16 @@ main {
 .rail {
   position: sticky;
   top: 0;
-  width: 279px;
+  width: 299px;
   height: calc(100dvh - var(--h-top));
   margin-left: auto;
   padding: var(--s-6) var(--s-24) 0;
   overflow-y: auto;
+  scroll-padding-bottom: 72px;
 }
 .answers {
   container: answers / inline-size;
-  max-width: 1200px;
+  max-width: 1040px;
   padding: 0 var(--gutter);
 }
 footer {
@@ -192,14 +183,8 @@ footer {
   padding: var(--s-12) 0;
   line-height: 44px;
 }
-@container answers (min-width: 860px) {
-  .sizes {
-    display: none;
-  }
-}
 @media (max-width: 959.9px) {
   main {
-    --h-questions: 45px;
     scroll-padding-bottom: 64px;
     display: block;
   }
@@ -211,6 +196,16 @@ footer {
     width: auto;
     height: auto;
     padding: 0 var(--gutter) var(--s-12);
+  }
+}
+@media print {
+  main {
+    display: block;
+    background: none;
+  }
+  .answers {
+    container: none;
+    padding: 0;
   }
 }
 </style>

@@ -2,25 +2,40 @@
 
 import { listed } from "#core/base/language.ts";
 import { ANSWER_EN } from "#core/teaching/sizing/answers/en.ts";
+import { SHEET_EN } from "#core/teaching/sizing/answers/sheet_en.ts";
 import type { Loss } from "#core/teaching/sizing/losses.ts";
 import { tableEn } from "./table/en.ts";
 
 export const sizingEn = {
   answers: ANSWER_EN,
+  sheet: SHEET_EN,
   placement: tableEn.placement,
   title: "Size your etcd cluster",
-  onThisPage: "On this page",
   close: "Close",
   setUp: "Set it up",
   setUpVoters: "Set up the voters",
-  link: { copy: "Copy link", copied: "Copied", notCopied: "Copy it from the address bar" },
+  share: {
+    link: "Copy link",
+    text: "Copy as text",
+    print: "Print",
+    copied: "Copied",
+    linkNotCopied: "Copy it from the address bar",
+    textNotCopied: "Select the sheet, and copy it yourself",
+  },
+  showSheet: (placement: string) => `Show the sheet for ${placement}`,
+  folds: {
+    survive: "Every loss, each with its simulation",
+    withFlags: "Only with the sheet’s flags",
+    assumptions: "What was measured, and what was not",
+  },
   footer: {
     guide: "Guide: How many members, and where?",
     questions: "Common questions",
     printable: "Printable tables",
   },
   bySize: {
-    toggle: "Table for 1 to 9 members",
+    toggle: "Fault tolerance table for 1 to 9 members",
+    uptimes: "Change the uptime of members and sites",
     title: "How many members may fail?",
     advice:
       "Most clusters need three or five. More members survive more failures, but the leader must send every write to each.",
@@ -40,7 +55,23 @@ export const sizingEn = {
     ignored: (field: string) => `“${field}” is ignored.`,
     noAnswer: (field: string) => `To get an answer, correct “${field}”.`,
     discard: "Undo my edit",
-    members: "Members per site",
+    members: "Members per site, or the sites’ names",
+    membersHint: "Give counts (2+2+1), or give names (dc1, dc2, cloud) for a recommendation.",
+    survive: "Must survive losing",
+    goals: {
+      "member": "a member",
+      "two-members": "two members",
+      "site": "a site",
+      "site+member": "a site and a member",
+    },
+    limits: "Limits and uptimes",
+    limitsLine: (availability: string | null, latencyMs: number | null) =>
+      `${availability ? `Available ${availability}` : "Any availability"}, ${
+        latencyMs === null ? "any write latency" : `writes within ${latencyMs} ms`
+      }`,
+    any: "any",
+    latencyHint: "From any site with a member, wherever the leader is, on an idle cluster.",
+    apart: "How far apart are the sites?",
     voter: "Voter",
     learner: "Learner",
     drag: "Drag to another site, or click here and then there",
@@ -74,6 +105,8 @@ export const sizingEn = {
     "clients": "Requests in flight",
     "watchers": "Watching clients",
     "snapshot-count": "Snapshot count",
+    "availability": "Lowest availability",
+    "latency": "Slowest write",
     "up": "Uptime of a member",
     "zoneUp": "Uptime of a site",
   },
@@ -98,32 +131,6 @@ export const sizingEn = {
     objects: "Objects",
     unknown: "unknown",
     hint: "Without compaction, enter “none” as the history limit.",
-  },
-  choose: {
-    title: "Help me choose",
-    survive: "What must it survive losing?",
-    sites: "How many sites do you have?",
-    sitesHint: "Racks, zones or data centres.",
-    apart: "How far apart are they?",
-    distances: (ms: Readonly<Record<"building" | "zones" | "regions", number>>) => ({
-      entered: "as entered",
-      building: `one building (${ms.building} ms)`,
-      zones: `zones of one region (${ms.zones} ms)`,
-      regions: `separate regions (${ms.regions} ms)`,
-    }),
-    more: "More requirements",
-    availability: "Lowest availability",
-    latency: "Slowest write from any site, on an idle cluster",
-    any: "any",
-    badLatency: "Write a time, like 50 ms.",
-    enough: (placement: string) => `${placement} is enough.`,
-    impossible: "No cluster of up to nine members can do that.",
-    why: {
-      sites: "Surviving a site takes three sites. With fewer, one of them holds at least half of the voters.",
-      tolerance: "Too few voters would be left for a quorum. Ask for fewer failures, or add sites.",
-      availability: "The members and sites are down too often. Lower the target, or add sites.",
-      latency: "The round trips and the disk take longer than that. Use closer sites, or allow more time.",
-    },
   },
   table: {
     caption: (placement: string) => `Fault tolerance of ${placement}`,
@@ -207,15 +214,12 @@ export const sizingEn = {
     play: "Play it",
   },
   verify: {
-    title: "Verify on my machine",
+    title: "Try this loss on real processes",
     row: (expected: readonly string[]) =>
       "This starts a temporary cluster, causes the loss and tries a write from each site. " +
       `Expect ${expected.join(", ")}.`,
-    everyRow: "Every row",
-    measures: "This measures the whole table, and takes a few minutes.",
     needs:
-      "You need Flotilla, and for the first command a POSIX shell and etcdctl. Add `--etcd PATH` after the " +
-      "placement to run real etcd.",
+      "You need Flotilla, a POSIX shell and etcdctl. Add `--etcd PATH` after the placement to run real etcd.",
     install: "Get Flotilla",
   },
   speed: {

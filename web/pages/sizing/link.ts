@@ -10,32 +10,39 @@ import {
   siteLetter,
 } from "#core/cluster/sites/placement.ts";
 import {
+  distanceIn,
+  parsePlacement,
+  parseSiteNames,
   printPlacement,
   readRoundTrips,
   statedRoundTripMs,
   type StatedRoundTrips,
 } from "#core/cluster/sites/placement_text.ts";
+import type { Goal } from "#core/teaching/sizing/losses.ts";
 import {
   FIELD_NAMES,
   type Fields,
   type Stated,
   statedValue,
+  withGuesses,
 } from "#core/teaching/sizing/model/description.ts";
-import { parseMs, parsePercent } from "#core/teaching/sizing/model/quantities.ts";
+import { parseMs } from "#core/teaching/sizing/model/quantities.ts";
 import {
   ALL_PAIRS,
   ASSUMED,
   DISTANCES,
   isAssumed,
   placementWith,
+  roundTripsMeant,
 } from "#core/teaching/sizing/model/round_trips.ts";
-import type { Requirements } from "#core/teaching/sizing/model/sizes_compared.ts";
 import { ASSUMED_RELEASE } from "#core/teaching/sizing/model/workload.ts";
-import { namesFor } from "#core/teaching/sizing/nearest_better.ts";
+import { allSitesOf, type Said, siteNamesOf } from "./said.ts";
 
 /** What a missing round trip means beside `links=own`. */
 const OWN_LINKS_ROUND_TRIP_MS = 1.5;
-const OTHER_PARAMETERS = ["sites", "vs", "assumed", "lang", "failures", "zone", "zones", "target", "within"];
+const OTHER_PARAMETERS = ["vs", "assumed", "lang", "table", "zones"];
+/** For a link that has fields, but no placement. */
+const UNSTATED_SITES = "3";
 const IGNORED_MAX = { count: 8, length: 40 };
 const lettersOf = (pair: readonly number[]) => pair.map(siteLetter).join("-");
 
@@ -43,22 +50,26 @@ const lettersOf = (pair: readonly number[]) => pair.map(siteLetter).join("-");
  * A link names the release and, once any round trip is stated, every pair, so that it keeps its meaning when a
  * default changes. `assumed` lists those of its values that the visitor did not enter.
  */
-export function queryOf(stated: Stated, compared: readonly Site[] | null): URLSearchParams {
+export function queryOf(stated: Stated, compared: Said["compared"]): URLSearchParams {
   // A space appears as "+" in the address.
   const spaced = (sites: readonly Site[]) => printPlacement({ sites }).replaceAll("+", " ");
   const query = new URLSearchParams({
-    sites: spaced(stated.sites),
-    ...(compared && { vs: spaced(compared) }),
+    ...(stated.choosesCounts
+      ? { choose: stated.sites.map(({ name }) => name).join() }
+      : { sites: spaced(stated.sites) }),
+    // Only the words say that the second placement is in zones or regions.
+    ...(compared && { vs: distanceIn(compared.text) ? compared.text : spaced(compared.sites) }),
   });
   const assumed = isAssumed(stated.roundTrips) ? ["rtt"] : [];
   const distance = DISTANCES.find((name) => stated.roundTrips.get("all") === DISTANCES_MS[name]);
   if (distance && stated.roundTrips.size === 1) query.set("rtt", distance);
-  else if (stated.roundTrips.size > 0) {
-    const { sites, roundTripsMs } = placementWith(everySite(stated.sites), stated.roundTrips);
+  else if (stated.roundTrips.size > 0 || stated.guesses) {
+    const known = new Map([...stated.guesses ?? [], ...stated.roundTrips]);
+    const { sites, roundTripsMs } = placementWith(everySite(stated.sites, compared?.sites), known);
     const isStated = (pair: readonly [number, number]) =>
       statedRoundTripMs(stated.roundTrips, pair) !== undefined;
     const pairs = ALL_PAIRS.filter((pair) =>
-      pair[1] < Math.max(stated.sites.length, compared?.length ?? 0) || stated.roundTrips.has(pair.join("-"))
+      pair[1] < allSitesOf(stated.sites, compared?.sites).length || stated.roundTrips.has(pair.join("-"))
     );
     const entries = pairs.map(([a, b]) => `${sites[a]!.name}-${sites[b]!.name}=${roundTripsMs[a]![b]}`);
     query.set("rtt", [...entries, ...(isStated([0, 0]) ? [`local=${roundTripsMs[0]![0]}`] : [])].join(","));
@@ -79,11 +90,28 @@ export function queryOf(stated: Stated, compared: readonly Site[] | null): URLSe
  * Null if the link names no cluster. `size=5` is five members in one site, and round trips alone are for 3+2.
  */
 export function placementTextIn(query: URLSearchParams): string | null {
-  return query.get("sites") ?? query.get("size")?.match(/^[1-9]$/)?.[0] ??
+  return query.get("sites") ?? query.get("choose") ?? query.get("size")?.match(/^[1-9]$/)?.[0] ??
     (query.has("rtt") || query.has("vs") ? "3+2" : null);
 }
 
-export function fieldsIn(query: URLSearchParams): Fields {
+/** What a link states. If its placement cannot be read, the sites are those of a link without one. */
+export function statedIn(query: URLSearchParams): { readonly stated: Stated; readonly isRead: boolean } {
+  const text = placementTextIn(query) ?? UNSTATED_SITES;
+  const choosesCounts = query.has("choose") && !query.has("sites");
+  const parsed = choosesCounts ? parseSiteNames(text) : parsePlacement(text);
+  const { sites } = parsed.ok ? parsed.placement : placementOf([Number(UNSTATED_SITES)]);
+  const compared = parsePlacement(query.get("vs") ?? "");
+  const { entered, assumed } = roundTripsIn(query, sites, compared.ok ? compared.placement.sites : []);
+  const stated = {
+    sites,
+    ...(choosesCounts && parsed.ok && { choosesCounts }),
+    roundTrips: roundTripsMeant(text, entered),
+    fields: fieldsIn(query),
+  };
+  return { stated: withGuesses(stated, assumed), isRead: parsed.ok };
+}
+
+function fieldsIn(query: URLSearchParams): Fields {
   const assumesRelease = query.get("release") === ASSUMED_RELEASE &&
     query.get("assumed")?.includes("release");
   return Object.fromEntries(
@@ -93,37 +121,36 @@ export function fieldsIn(query: URLSearchParams): Fields {
   );
 }
 
-/** @param comparedCount the number of sites in the second placement. */
-export function roundTripsIn(
+function roundTripsIn(
   query: URLSearchParams,
   sites: readonly Site[],
-  comparedCount = 0,
-): StatedRoundTrips {
+  compared: readonly Site[],
+): { readonly entered: StatedRoundTrips; readonly assumed: StatedRoundTrips } {
   const distance = DISTANCES.find((name) => name === query.get("rtt"));
   if (distance && query.get("assumed")?.includes("rtt") && !query.has("local")) {
-    return ASSUMED[distance];
+    return { entered: ASSUMED[distance], assumed: new Map() };
   }
-  const stated = new Map(listedRoundTrips(query.get("rtt") ?? "", sites));
+  const stated = new Map(listedRoundTrips(query.get("rtt") ?? "", allSitesOf(sites, compared)));
   const localMs = roundTripIn(query.get("local") ?? "") ?? statedRoundTripMs(stated, [0, 0]);
   for (let site = 0; site < SITE_COUNT_MAX; site++) stated.delete(`${site}-${site}`);
   if (localMs !== undefined) stated.set("local", localMs);
   const missingAmong = (count: number) =>
     ALL_PAIRS.filter((pair) => pair[1] < count && statedRoundTripMs(stated, pair) === undefined);
   if (query.get("links") === "own") {
-    for (const pair of missingAmong(requirementsIn(query).siteCount)) {
+    for (const pair of missingAmong(siteCountIn(query))) {
       stated.set(pair.join("-"), OWN_LINKS_ROUND_TRIP_MS);
     }
   }
   // A pair that a link leaves out has its default, even where the page would assume another value.
-  const missing = missingAmong(Math.max(sites.length, comparedCount));
-  const { roundTripsMs } = placementWith(everySite(sites), stated);
-  if (missing.some(([a, b]) => roundTripsMs[a]![b] !== defaultRoundTripMs(a, b))) {
-    for (const pair of missing) stated.set(pair.join("-"), defaultRoundTripMs(...pair));
+  const assumed = new Map(
+    missingAmong(sites.length).map((pair) => [pair.join("-"), defaultRoundTripMs(...pair)]),
+  );
+  for (const pair of ALL_PAIRS.filter((pair) => query.get("assumed")?.includes(lettersOf(pair)))) {
+    const key = pair.join("-");
+    if (stated.has(key)) assumed.set(key, stated.get(key)!);
+    stated.delete(key);
   }
-  for (const pair of ALL_PAIRS) {
-    if (query.get("assumed")?.includes(lettersOf(pair))) stated.delete(pair.join("-"));
-  }
-  return stated;
+  return { entered: stated, assumed };
 }
 
 /**
@@ -153,14 +180,18 @@ export function withTableSettings(query: URLSearchParams): URLSearchParams {
 
 /** The settings of a link that have no effect, as "name=value". The form reports unreadable fields itself. */
 export function ignoredIn(query: URLSearchParams, sites: readonly Site[]): string[] {
+  const compared = parsePlacement(query.get("vs") ?? "");
   const isUsed = (name: string, value: string): boolean => {
     switch (name) {
       case "rtt":
-        return listedRoundTrips(value, sites).size > 0;
+        return listedRoundTrips(value, allSitesOf(sites, compared.ok ? compared.placement.sites : [])).size >
+          0;
       case "local":
         return roundTripIn(value) !== null;
       case "leader":
         return statedValue({ sites, roundTrips: new Map(), fields: { leader: value } }, name) !== null;
+      case "sites":
+      case "choose":
       case "size":
         return placementTextIn(query) === value;
       case "links":
@@ -175,16 +206,32 @@ export function ignoredIn(query: URLSearchParams, sites: readonly Site[]): strin
     .slice(0, IGNORED_MAX.count).map((setting) => setting.join("=").slice(0, IGNORED_MAX.length));
 }
 
-/** The first answers of "Help me choose". */
-export function requirementsIn(query: URLSearchParams): Requirements {
-  const count = (name: string) => /^\d{1,3}$/.test(query.get(name) ?? "") ? Number(query.get(name)) : null;
-  return {
-    failures: count("failures") ?? 1,
-    besidesSite: count("zone"),
-    siteCount: Math.min(count("zones") || 3, SITE_COUNT_MAX),
-    availability: parsePercent(query.get("target") ?? ""),
-    latencyMsMax: parseMs(query.get("within") ?? ""),
+/**
+ * Released links to `#/lab/planner` gave a number of sites, and the requirements as `failures`, `zone`, `target`
+ * and `within`. This is the same link in the words of a description.
+ */
+export function withPlannerSettings(query: URLSearchParams): URLSearchParams {
+  const GOALS: Readonly<Record<string, Goal>> = {
+    "1/": "member",
+    "2/": "two-members",
+    "1/0": "site",
+    "1/1": "site+member",
+    "2/1": "site+member",
   };
+  const survive = GOALS[`${query.get("failures") ?? 1}/${query.get("zone") ?? ""}`];
+  const choose = Array.from({ length: siteCountIn(query) }, (_, site) => siteLetter(site)).join();
+  const RENAMED: Readonly<Record<string, string>> = { target: "availability", within: "latency" };
+  const rest = [...query].filter(([name]) => !survive || (name !== "failures" && name !== "zone"))
+    .map(([name, value]) => [Object.hasOwn(RENAMED, name) ? RENAMED[name]! : name, value]);
+  const distance = query.has("rtt") || query.has("links") ? {} : { rtt: "zones", assumed: "rtt" };
+  return new URLSearchParams([
+    ...Object.entries({ choose, ...(survive && { survive }), ...distance }),
+    ...rest,
+  ]);
+}
+
+function siteCountIn(query: URLSearchParams): number {
+  return Math.min(Number(query.get("zones")?.match(/^\d{1,3}$/)?.[0]) || 3, SITE_COUNT_MAX);
 }
 
 /** One round trip, which may have a decimal comma. "1,500" could be either, so it is rejected. */
@@ -204,6 +251,6 @@ function listedRoundTrips(text: string, sites: readonly Site[]): StatedRoundTrip
   return new Map(times.includes(null) ? [] : times.map((ms, i) => [ALL_PAIRS[i]!.join("-"), ms!]));
 }
 
-function everySite(sites: readonly Site[]): Partial<Site>[] {
-  return namesFor({ sites }, SITE_COUNT_MAX).map((name) => ({ name, voters: 1 }));
+function everySite(sites: readonly Site[], compared: readonly Site[] = []): Partial<Site>[] {
+  return siteNamesOf(sites, compared).map((name) => ({ name, voters: 1 }));
 }

@@ -1,21 +1,11 @@
 // The fields of the Sizing page that refuse text: what a refusal says, and what it takes back.
 
 import type { Reason } from "#core/base/reason.ts";
-import { ROUND_TRIP_MS_MAX, type Site } from "#core/cluster/sites/placement.ts";
-import { parsePlacement, type StatedRoundTrips } from "#core/cluster/sites/placement_text.ts";
-import type { Fields } from "#core/teaching/sizing/model/description.ts";
-import { isAssumed } from "#core/teaching/sizing/model/round_trips.ts";
+import { ROUND_TRIP_MS_MAX } from "#core/cluster/sites/placement.ts";
+import { parsePlacement } from "#core/cluster/sites/placement_text.ts";
 import type { Refusal } from "#web/kit/edits.svelte.ts";
 import type { SizingStrings } from "./en.ts";
-
-/** What typing can change. */
-export interface Said {
-  readonly sites: readonly Site[];
-  readonly comparedSites: readonly Site[] | null;
-  readonly roundTrips: StatedRoundTrips;
-  readonly fields: Fields;
-  readonly showsSizes: boolean;
-}
+import type { NamedRoundTrips, Said } from "./said.ts";
 
 /** The other fields are those of a description, and the round trips. */
 export type PlacementField = "sites" | "vs";
@@ -27,33 +17,21 @@ export const isRoundTripField = (field: string): boolean => field.startsWith(ROU
 
 /** Without the refused edit, but with whatever other fields have said since. */
 export function withoutEdit(said: Said, { field, before }: Refusal<Said>): Said {
-  if (field === "vs") return { ...said, comparedSites: before.comparedSites };
+  if (field === "vs") return { ...said, compared: before.compared };
   if (field === "sites") {
-    // A placement can change only the round trips that are still at their defaults.
-    const areEntered = said.roundTrips.size > 0 && !isAssumed(said.roundTrips);
-    const { sites, showsSizes } = before;
-    return { ...said, sites, showsSizes, roundTrips: areEntered ? said.roundTrips : before.roundTrips };
+    const { sites, choosesCounts, distance, guesses, showsSizes } = before;
+    return { ...said, sites, choosesCounts, distance, guesses, showsSizes };
   }
   if (!isRoundTripField(field)) {
     return { ...said, fields: { ...said.fields, [field]: before.fields[field as QuantityField] ?? null } };
   }
   const key = field.slice(ROUND_TRIP.length);
-  const roundTrips = withRoundTrip(said.roundTrips, key, before.roundTrips.get(key) ?? null);
-  return {
-    ...said,
-    roundTrips: roundTrips.size === 0 && isAssumed(before.roundTrips) ? before.roundTrips : roundTrips,
-  };
+  return { ...said, roundTrips: withRoundTrip(said.roundTrips, key, before.roundTrips.get(key) ?? null) };
 }
 
 /** Null makes the pair assumed again. */
-export function withRoundTrip(
-  roundTrips: StatedRoundTrips,
-  key: string,
-  ms: number | null,
-): StatedRoundTrips {
-  // The other pairs must not come to count as stated.
-  const stated = isAssumed(roundTrips) ? [] : [...roundTrips];
-  const others = stated.filter(([other]) => other !== key);
+export function withRoundTrip(roundTrips: NamedRoundTrips, key: string, ms: number | null): NamedRoundTrips {
+  const others = [...roundTrips].filter(([other]) => other !== key);
   return new Map(ms === null ? others : [...others, [key, ms]]);
 }
 

@@ -1,18 +1,32 @@
 // 集群规模页面的中文。三个答案的文字与终端共用。结构与 en.ts 相同。
 
 import { ANSWER_ZH } from "#core/teaching/sizing/answers/zh.ts";
+import { SHEET_ZH } from "#core/teaching/sizing/answers/sheet_zh.ts";
 import type { SizingStrings } from "./en.ts";
 import { tableZh } from "./table/zh.ts";
 
 export const sizingZh: SizingStrings = {
   answers: ANSWER_ZH,
+  sheet: SHEET_ZH,
   placement: tableZh.placement,
   title: "规划你的 etcd 集群",
-  onThisPage: "本页内容",
   close: "关闭",
   setUp: "去搭建",
   setUpVoters: "搭建投票成员",
-  link: { copy: "复制链接", copied: "已复制", notCopied: "请从地址栏复制" },
+  share: {
+    link: "复制链接",
+    text: "复制文本",
+    print: "打印",
+    copied: "已复制",
+    linkNotCopied: "请从地址栏复制",
+    textNotCopied: "请选中方案单，手动复制",
+  },
+  showSheet: (placement) => `查看 ${placement} 的方案单`,
+  folds: {
+    survive: "每种故障及其模拟",
+    withFlags: "要使用方案单上的参数",
+    assumptions: "哪些实测过，哪些没有",
+  },
   footer: {
     guide: "指南：要几个成员，放在哪里？",
     questions: "常见问题",
@@ -20,6 +34,7 @@ export const sizingZh: SizingStrings = {
   },
   bySize: {
     toggle: "1 到 9 个成员的容错表",
+    uptimes: "修改成员和站点的可用性",
     title: "能容忍几个成员故障？",
     advice: "大多数集群需要三个或五个。成员越多，能容忍的故障越多，但领导者要把每次写入发给每一个。",
     why: "为什么四个不比三个安全？",
@@ -37,7 +52,23 @@ export const sizingZh: SizingStrings = {
     ignored: (field) => `“${field}”未被采用。`,
     noAnswer: (field) => `请先改正“${field}”，才能给出结论。`,
     discard: "撤销这次修改",
-    members: "各站点的成员数",
+    members: "各站点的成员数，或站点名",
+    membersHint: "填写成员数（2+2+1），或只填站点名（北京、天津、上海）来获得建议。",
+    survive: "必须容忍的故障",
+    goals: {
+      "member": "一个成员",
+      "two-members": "两个成员",
+      "site": "一个站点",
+      "site+member": "站点加一个成员",
+    },
+    limits: "指标要求与可用性",
+    limitsLine: (availability, latencyMs) =>
+      `可用性${availability ? `不低于 ${availability}` : "不限"}，写入时延${
+        latencyMs === null ? "不限" : `不超过 ${latencyMs} ms`
+      }`,
+    any: "不限",
+    latencyHint: "指集群空闲时，从任一有成员的站点写入，不论领导者在哪里。",
+    apart: "站点之间相距多远？",
     voter: "投票成员",
     learner: "learner",
     drag: "拖到另一个站点，或先点这里、再点那里",
@@ -66,6 +97,8 @@ export const sizingZh: SizingStrings = {
     "clients": "并发请求数",
     "watchers": "监听客户端数",
     "snapshot-count": "快照间隔条目数",
+    "availability": "集群可用性下限",
+    "latency": "写入时延上限",
     "up": "成员的可用性",
     "zoneUp": "站点的可用性",
   },
@@ -84,32 +117,6 @@ export const sizingZh: SizingStrings = {
     objects: "对象数量",
     unknown: "未知",
     hint: "如果不压缩，历史保留时间请填 none。",
-  },
-  choose: {
-    title: "帮我选",
-    survive: "集群要容忍什么故障？",
-    sites: "你有几个站点？",
-    sitesHint: "机架、可用区或机房。",
-    apart: "它们相距多远？",
-    distances: (ms) => ({
-      entered: "按已填的值",
-      building: `同一栋楼（${ms.building} ms）`,
-      zones: `同地域可用区（${ms.zones} ms）`,
-      regions: `跨地域（${ms.regions} ms）`,
-    }),
-    more: "更多要求",
-    availability: "可用性下限",
-    latency: "空闲时任一站点的写入时延上限",
-    any: "不限",
-    badLatency: "请填写时间，例如 50 ms。",
-    enough: (placement) => `${placement} 就够了。`,
-    impossible: "九个成员以内的集群都做不到。",
-    why: {
-      sites: "要容忍站点故障，至少需要三个站点。否则总有一个站点占了至少一半的投票成员。",
-      tolerance: "剩下的投票成员凑不够法定人数。请降低容错要求，或增加站点。",
-      availability: "成员和站点的停机时间太长。请降低目标，或增加站点。",
-      latency: "仅网络往返和落盘就超过了这个时间。请选用更近的站点，或放宽上限。",
-    },
   },
   table: {
     caption: (placement) => `${placement} 的容错表`,
@@ -170,13 +177,10 @@ export const sizingZh: SizingStrings = {
     play: "模拟一下",
   },
   verify: {
-    title: "在本机验证",
+    title: "用真实进程验证这种故障",
     row: (expected) =>
       `这条命令会启动一个临时集群，制造故障，再从每个站点试写一次。预期结果：${expected.join("，")}。`,
-    everyRow: "所有行",
-    measures: "这条命令会实测整张表，需要几分钟。",
-    needs:
-      "需要先安装 Flotilla；第一条命令还需要 POSIX shell 和 etcdctl。在部署方案后面加上 `--etcd PATH` 即可改用真正的 etcd。",
+    needs: "需要 Flotilla、POSIX shell 和 etcdctl。在部署方案后面加上 `--etcd PATH` 即可改用真正的 etcd。",
     install: "获取 Flotilla",
   },
   speed: {

@@ -68,7 +68,7 @@ export function siteServer(site, { host = HOST, command, offlineCopy = false, ro
  * @param {import("./site_files.js").Site} site
  * @param {string} command
  */
-function withCommand(site, command) {
+export function withCommand(site, command) {
   const page = site.get("/index.html");
   if (page === undefined) return site;
   const html = withProgram(page.toString(), { command });

@@ -12,6 +12,7 @@ const agent = new http.Agent({ keepAlive: true, noDelay: true });
 export interface StatusResponse {
   readonly header: { readonly member_id: string };
   readonly leader: string;
+  readonly version: string;
 }
 
 export interface RequestOptions {

@@ -5,6 +5,7 @@ import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { majorityOf, toleratedFailures } from "#core/member/raft/quorum.ts";
 import type { AnswerStrings } from "#core/teaching/sizing/answers/en.ts";
 import { noticesFor } from "#core/teaching/sizing/answers/notices.ts";
+import type { SheetText } from "#core/teaching/sizing/answers/sheet_en.ts";
 import { lossName, quorumOf } from "#core/teaching/sizing/losses.ts";
 import { adviceFor, peakRangeOf, releasesCovered } from "#core/teaching/sizing/model/advice.ts";
 import { capacityOf } from "#core/teaching/sizing/model/capacity.ts";
@@ -13,6 +14,7 @@ import type { Description } from "#core/teaching/sizing/model/description.ts";
 import { diskVerdict } from "#core/teaching/sizing/model/disk.ts";
 import { footprintOf } from "#core/teaching/sizing/model/footprint.ts";
 import { rounded } from "#core/teaching/sizing/model/quantities.ts";
+import type { SizingResult } from "#core/teaching/sizing/model/result.ts";
 import { storageFlags } from "#core/teaching/sizing/model/workload.ts";
 import { nearestBetter } from "#core/teaching/sizing/nearest_better.ts";
 import { SIZES } from "#core/teaching/sizing/sizes.ts";
@@ -29,7 +31,34 @@ export function sizesJson() {
   };
 }
 
-export function descriptionJson(description: Description, text: AnswerStrings) {
+export function resultJson(result: SizingResult, { answers }: SheetText) {
+  const { asked, description, needs } = result;
+  const notices = noticesFor(asked, answers);
+  if (result.kind === "impossible") {
+    return {
+      placement: null,
+      needs,
+      unmet: result.unmet,
+      closest: printPlacement(description.placement),
+      notices,
+    };
+  }
+  const { missed, smaller, flags, endpoints, risk, alert } = result;
+  return {
+    ...descriptionJson(description, answers),
+    notices,
+    needs,
+    unmet: missed?.need ?? null,
+    smaller: smaller &&
+      { placement: printPlacement(smaller.description.placement), objection: smaller.objection },
+    flags,
+    endpoints,
+    risk,
+    alert,
+  };
+}
+
+function descriptionJson(description: Description, text: AnswerStrings) {
   const { placement, fsyncMs, workload } = description;
   const { heartbeatMs, electionMs } = timeoutsOf(placement);
   const { liveBytes, peakBytes, secondsUntilQuota } = capacityOf(workload);
@@ -73,7 +102,6 @@ export function descriptionJson(description: Description, text: AnswerStrings) {
       peakRangeBytes: peakRangeOf(description),
     },
     advice: adviceJson(description),
-    notices: noticesFor(description, text),
   };
 }
 

@@ -2,14 +2,14 @@
 
 import { placementOf } from "#core/cluster/sites/placement.ts";
 import { SETUP_RELEASES } from "#core/etcd/setup/form.ts";
-import type { AnswerStrings } from "#core/teaching/sizing/answers/en.ts";
+import type { SheetText } from "#core/teaching/sizing/answers/sheet_en.ts";
 import { capacityOf, compactionCycle, fileBytesAfter } from "#core/teaching/sizing/model/capacity.ts";
-import type { Description } from "#core/teaching/sizing/model/description.ts";
 import { footprintOf } from "#core/teaching/sizing/model/footprint.ts";
 import { printBytes, printCount, rounded } from "#core/teaching/sizing/model/quantities.ts";
+import type { Recommendation } from "#core/teaching/sizing/model/result.ts";
 import { storageFlags, totalWritesPerSecond, type Workload } from "#core/teaching/sizing/model/workload.ts";
 import { startTemporaryCluster } from "../local_cluster/temporary_cluster.ts";
-import { descriptionJson } from "./json.ts";
+import { resultJson } from "./json.ts";
 import { tableLines } from "../cli/columns.ts";
 import type { RunOptions } from "./verify_report.ts";
 import { WorkloadRun } from "./workload_run.ts";
@@ -51,11 +51,11 @@ const ZH: typeof EN = {
 
 /** @throws ClusterError */
 export async function measure(
-  description: Description,
-  text: AnswerStrings,
+  result: Recommendation,
+  sheetText: SheetText,
   { etcd, json, lang, seconds }: RunOptions & { readonly seconds: number },
 ): Promise<void> {
-  const { workload } = description;
+  const { workload } = result.description, text = sheetText.answers;
   const words = lang === "zh" ? ZH : EN;
   const size = (bytes: number) => printBytes(bytes, 3), time = (seconds: number) => text.time(seconds, 3);
   console.error(words.begin(time(seconds)));
@@ -75,7 +75,7 @@ export async function measure(
   if (json) {
     return console.log(
       JSON.stringify(
-        { ...descriptionJson(description, text), measuredCapacity: resultOf(run, workload) },
+        { ...resultJson(result, sheetText), measuredCapacity: resultOf(run, workload) },
         null,
         2,
       ),

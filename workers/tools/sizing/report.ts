@@ -7,7 +7,6 @@ import { printPlacement, printRoundTrips } from "#core/cluster/sites/placement_t
 import { type Fact, secondsRange } from "#core/teaching/sizing/answers/answer.ts";
 import type { AnswerStrings } from "#core/teaching/sizing/answers/en.ts";
 import { fitAnswer } from "#core/teaching/sizing/answers/fit.ts";
-import { noticesFor } from "#core/teaching/sizing/answers/notices.ts";
 import { sizeRows, sizeRowsNote } from "#core/teaching/sizing/answers/size_rows.ts";
 import { costRows, speedAnswer } from "#core/teaching/sizing/answers/speed.ts";
 import { summaryOf } from "#core/teaching/sizing/answers/summary.ts";
@@ -26,8 +25,6 @@ import { lossLabel, notesFor } from "#core/teaching/sizing/verdict.ts";
 import type { Paint } from "../cli/paint.ts";
 
 const LINE_WIDTH = 100;
-/** Many shells have a prompt of two lines. */
-const PROMPT_ROWS = 2;
 
 export function sizesReport(text: AnswerStrings, paint: Paint): string {
   const { tolerance: { members, quorum, tolerated, quorumNote }, sizes } = text;
@@ -45,44 +42,10 @@ export function sizesReport(text: AnswerStrings, paint: Paint): string {
 interface Style {
   readonly text: AnswerStrings;
   readonly paint: Paint;
-  readonly columns: number;
-}
-
-/** The three answers, the table and any notice. */
-export function briefReport(description: Description, style: Style): string {
-  const { text, paint, columns } = style;
-  return [
-    summaryLines(description, style),
-    answerLines(text.questions.survive, survivalAnswer(description, text), style),
-    lossTable(description, style),
-    answerLines(text.questions.fast, speedAnswer(description, text), style),
-    answerLines(text.questions.fit, fitAnswer(description, text), style),
-    [paint.faint(wrapped(text.moreDetails, columns))],
-  ].map((lines) => lines.join("\n")).join("\n\n");
-}
-
-/** If the verdict would scroll off the terminal, repeats it at the end, with what it is about. */
-export function withVerdictInView(
-  report: string,
-  description: Description,
-  style: Style & { readonly rows: number },
-): string {
-  const { text, paint, columns, rows } = style;
-  const lines = report.split("\n");
-  const fromVerdict = lines.slice(lines.indexOf(headingOf(text.questions.survive, paint)));
-  const rowCounts = fromVerdict.map((line) => Math.ceil(stringWidth(line) / columns) || 1);
-  if (rowCounts.reduce((sum, count) => sum + count) + PROMPT_ROWS <= rows) return report;
-  return [
-    report,
-    "",
-    headingOf(quorumLine(description, text), paint),
-    ...noticesFor(description, text, "survive").map((notice) => wrapped(notice, columns)),
-    paint.strong(wrapped(survivalAnswer(description, text).title, columns)),
-  ].join("\n");
 }
 
 export function descriptionReport(description: Description, text: AnswerStrings, paint: Paint): string {
-  const style = { text, paint, columns: Infinity };
+  const style = { text, paint };
   const heading = (question: string, answer: Fact) => ["", ...answerLines(question, answer, style)];
   const fact = (
     { title, text: rest, flags = [] }: Fact,
@@ -107,11 +70,11 @@ export function descriptionReport(description: Description, text: AnswerStrings,
   ].map((lines) => lines.join("\n")).join("\n\n");
 }
 
-function answerLines(question: string, answer: Fact, { paint, columns }: Style): string[] {
+function answerLines(question: string, answer: Fact, { paint }: Style): string[] {
   return [
     headingOf(question, paint),
-    paint.strong(wrapped(answer.title, columns)),
-    wrapped(answer.text, columns),
+    paint.strong(wrapped(answer.title)),
+    wrapped(answer.text),
   ];
 }
 
@@ -124,18 +87,17 @@ function quorumLine({ placement }: Description, { tolerance }: AnswerStrings): s
   return `${printPlacement(placement)}   ${tolerance.quorum} ${quorum}`;
 }
 
-function summaryLines(description: Description, { text, columns }: Style): string[] {
+function summaryLines(description: Description, { text, paint }: Style): string[] {
   const { placement } = description;
   const { summary } = text;
   return [
-    quorumLine(description, text),
+    headingOf(quorumLine(description, text), paint),
     ...tableLines(
       summaryOf(description, text).map(({ part, lines, assumed }) => {
         const value = part === "roundTrips" ? `${printRoundTrips(placement, "all")} ms` : lines.join(", ");
         return [summary.parts[part], assumed ? `${value} (${summary.assumed[assumed]})` : value];
       }),
     ),
-    ...noticesFor(description, text).map((notice) => wrapped(notice, columns)),
   ];
 }
 
@@ -146,7 +108,7 @@ function shownLosses(description: Description, text: AnswerStrings) {
   return { names, rows, labels };
 }
 
-function lossTable(description: Description, { text, paint, columns }: Style): string[] {
+function lossTable(description: Description, { text, paint }: Style): string[] {
   const words = text.tolerance;
   const { names, rows, labels } = shownLosses(description, text);
   const cells = [
@@ -157,20 +119,15 @@ function lossTable(description: Description, { text, paint, columns }: Style): s
       `${tolerates}`,
     ]),
   ];
-  const withoutLast = (count: number) => {
-    const served = tableLines(cells.map((row) => row.slice(0, row.length - count)));
-    return tableLines([
-      [words.loss, words.writes, served[0]!],
-      ...rows.map(({ forcedRestart }, i) =>
-        forcedRestart
-          ? [labels[i]!, words.stop.toUpperCase(), words.unlessRepaired(words.risks[forcedRestart])]
-          : [labels[i]!, words.continue, served[i + 1]!]
-      ),
-    ]);
-  };
-  // Rather than wrap every row, a narrow terminal leaves the spare voters, and then the pause, to --details.
-  const fitting = [0, 1].map(withoutLast).find(([head]) => stringWidth(head!) <= columns);
-  const [head, ...body] = fitting ?? withoutLast(2);
+  const served = tableLines(cells);
+  const [head, ...body] = tableLines([
+    [words.loss, words.writes, served[0]!],
+    ...rows.map(({ forcedRestart }, i) =>
+      forcedRestart
+        ? [labels[i]!, words.stop.toUpperCase(), words.unlessRepaired(words.risks[forcedRestart])]
+        : [labels[i]!, words.continue, served[i + 1]!]
+    ),
+  ]);
   return [paint.faint(head!), ...body.map((line, i) => rows[i]!.writes ? line : paint.strong(line))];
 }
 
@@ -187,7 +144,7 @@ function lossNotes(description: Description, { text, paint }: Style): string[] {
 }
 
 /** Lines break at spaces, but not in a command or after a number, and after Chinese punctuation. */
-function wrapped(text: string, columns = LINE_WIDTH): string {
+export function wrapped(text: string, columns = LINE_WIDTH): string {
   const lines = [""];
   for (const piece of text.match(/(?:`[^`]*`|\d |[^ ，。：；])*[ ，。：；]?/g)!) {
     if (stringWidth(lines.at(-1) + piece) > Math.min(columns, LINE_WIDTH)) lines.push("");

@@ -3,23 +3,31 @@
 import stringWidth from "string-width";
 import { padded } from "../cli/columns.ts";
 import type { Language } from "#core/base/language.ts";
+import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { secondsRange } from "#core/teaching/sizing/answers/answer.ts";
 import type { AnswerStrings } from "#core/teaching/sizing/answers/en.ts";
+import type { SheetText } from "#core/teaching/sizing/answers/sheet_en.ts";
 import { lossName } from "#core/teaching/sizing/losses.ts";
 import { clientTable } from "#core/teaching/sizing/model/client_view.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
 import { printMs } from "#core/teaching/sizing/model/quantities.ts";
+import type { Recommendation } from "#core/teaching/sizing/model/result.ts";
 import { assumedFlags } from "#core/teaching/sizing/real_commands.ts";
 import { isWorthShowing } from "#core/teaching/sizing/tolerance_table.ts";
 import { lossLabel } from "#core/teaching/sizing/verdict.ts";
+import { FLOTILLA_VERSION } from "../../deno/version.ts";
+import { ClusterError, type LocalCluster } from "../local_cluster/local_cluster.ts";
+import { callMember } from "../local_cluster/member_calls.ts";
 import { startTemporaryCluster } from "../local_cluster/temporary_cluster.ts";
-import { bySiteName, descriptionJson } from "./json.ts";
+import { bySiteName, resultJson } from "./json.ts";
 import { type MeasuredRow, type Timing, Trial } from "./verify.ts";
 
 const EN = {
-  begin: (flags: string) =>
-    `Starting the cluster with ${flags}. A row can take half a minute.\n` +
-    "Each shows measured (predicted): the write latency in ms through each site's own members.",
+  begin: (placement: string, flags: string) =>
+    `Starting ${placement} with ${flags}. A row can take half a minute.`,
+  server: (server: string) =>
+    `The members run ${server}.\n` +
+    "Each row shows measured (predicted): the write latency in ms through each site's own members.",
   leader: (site: string) => `leader in ${site}`,
   pause: "pause",
   agree: "In every row, the predicted sites are served.",
@@ -32,8 +40,9 @@ const EN = {
     `A put without network delays takes about ${ms} ms here. The latencies count your ${fsyncMs} ms fsync in its place.`,
 };
 const ZH: typeof EN = {
-  begin: (flags) =>
-    `正在以 ${flags} 启动集群，每行可能需要半分钟。\n各行依次是实测值（预测值）：经各站点自己的成员写入的时延，单位 ms。`,
+  begin: (placement, flags) => `正在以 ${flags} 启动 ${placement}，每行可能需要半分钟。`,
+  server: (server) =>
+    `成员运行的是 ${server}。\n各行依次是实测值（预测值）：经各站点自己的成员写入的时延，单位 ms。`,
   leader: (site) => `领导者在 ${site}`,
   pause: "停顿",
   agree: "每一行中能提供服务的站点都与预测一致。",
@@ -55,11 +64,11 @@ export interface RunOptions {
  * @throws ClusterError
  */
 export async function verify(
-  description: Description,
-  text: AnswerStrings,
+  answer: Recommendation,
+  sheetText: SheetText,
   { etcd, json, lang }: RunOptions,
 ): Promise<number> {
-  const { placement } = description;
+  const { description } = answer, { placement } = description, text = sheetText.answers;
   const words = lang === "zh" ? ZH : EN;
   const nameOf = (site: number) => placement.sites[site]!.name;
   const rows = clientTable(description).filter(({ loss }) =>
@@ -69,9 +78,11 @@ export async function verify(
   const width = Math.max(...labels.map((label) => stringWidth(label)));
   const say = json ? console.error : console.log;
   const flags = assumedFlags(placement);
-  say(`${words.begin(flags.join(" "))}\n`);
+  say(words.begin(printPlacement(placement), flags.join(" ")));
 
   await using cluster = await startTemporaryCluster(placement, { etcd, flags, onWait: console.error });
+  const server = await serverOf(cluster, etcd);
+  say(`${words.server(`${server.name} ${server.version}`)}\n`);
   const results: MeasuredRow[] = [];
   for (const [index, row] of rows.entries()) {
     const result = await new Trial(cluster, description, row).measure({ triesEveryLeader: json });
@@ -94,9 +105,20 @@ export async function verify(
       clients: bySiteName(description, clients),
       pauseMs,
     }));
-    console.log(JSON.stringify({ ...descriptionJson(description, text), measured }, null, 2));
+    console.log(JSON.stringify({ ...resultJson(answer, sheetText), server, measured }, null, 2));
   }
   return results.every(agrees) ? 0 : 1;
+}
+
+/** Flotilla's members report the etcd release that they imitate, so their own version is the package's. */
+async function serverOf(
+  cluster: LocalCluster,
+  etcd: string | null,
+): Promise<{ name: string; version: string }> {
+  if (etcd === null) return { name: "Flotilla", version: FLOTILLA_VERSION };
+  const status = await callMember(cluster.members[0]!.clientUrl, "/v3/maintenance/status", {});
+  if (typeof status.version !== "string") throw new ClusterError(`${etcd} does not report its version`);
+  return { name: "etcd", version: status.version };
 }
 
 /**

@@ -6,7 +6,7 @@ import type { Site } from "../placement.ts";
 import { PLACEMENT_REASONS as REASONS } from "../placement_reasons.ts";
 import { type Amount, counts, isBare } from "./counts.ts";
 import { disagreement, type Group, membersOf } from "./groups.ts";
-import { is, notUnderstood, textOf } from "./words.ts";
+import { is, notUnderstood, textOf, type Word } from "./words.ts";
 
 /** "2+2+1", "2:2:1", "3 voters + 1 learner" or "3x3". */
 export function listedCounts(groups: readonly Group[]): Partial<Site>[] {
@@ -41,11 +41,16 @@ function separatorBetween(before: Group, after: Group): string {
   return is(separator, "and") ? "," : is(separator, "colon") ? ":" : separator.text;
 }
 
-/** In "3 in total, 2" and "a cluster of 3, 1", the first count may include the others. */
-export function checkNoTotal(groups: readonly Group[]): void {
+/** In "3 in total, 2", "a cluster of 3, 1" and "4 nodes, 2 and 2", the first count may include the others. */
+export function checkNoTotal(groups: readonly Group[], words: readonly Word[]): void {
   const [first, ...others] = groups as [Group, ...Group[]];
-  const isSum = others.every(({ separator }) => ["+", "-", "/"].includes(separator?.text ?? ""));
-  if (!isSum && others.some((group) => membersOf(group).voters > 0)) throw disagreement(first, others[0]!);
+  const areJoinedBy = (...signs: string[]) =>
+    others.every(({ separator }) => signs.includes(separator?.text ?? ""));
+  const rest = others.reduce((sum, group) => sum + membersOf(group).voters, 0);
+  const isCalledTotal = words.some((word) => is(word, "filler", "cluster")) && !areJoinedBy("+", "-", "/");
+  const isCounted = !isBare(first.amounts[0]!) && membersOf(first).learners === 0;
+  const addsUp = isCounted && others.length > 1 && rest === membersOf(first).voters && !areJoinedBy("+");
+  if ((isCalledTotal || addsUp) && rest > 0) throw disagreement(first, others[0]!);
 }
 
 function squareOf(first: Group, second: Group): Partial<Site>[] {

@@ -58,8 +58,8 @@ function meaningOf(words: readonly Word[]): Described {
   const [sites, moreSites] = siteCounts;
   if (moreSites !== undefined) throw disagreement(sites!, moreSites);
   const isSpread = sites !== undefined || groups.some(({ each }) => each !== null);
-  if (isSpread) return spreadSites(phrases, sites ?? null);
-  if (groups.length > 1 && words.some((word) => is(word, "filler", "cluster"))) checkNoTotal(groups);
+  if (isSpread) return spreadSites(phrases, sites ?? null, words);
+  if (groups.length > 1) checkNoTotal(groups, words);
   return { sites: listedCounts(groups), distance: null };
 }
 

@@ -32,7 +32,7 @@ function itemsOf(words: readonly Word[]): Word[][] {
 }
 
 /** "two", 三节点, 同城两机房 and "workers" are no names. */
-function isCounting(item: readonly Word[]): boolean {
+export function isCounting(item: readonly Word[]): boolean {
   const hasAmount = item.some((word, at) => is(word, "count") && is(item[at + 1], "measure", "noun", "role"));
   const isWorker = item.some((word) => is(word, "noun") && word.thing === "worker");
   return hasAmount || isWorker || countsSites(item) || item.every((word) => is(word, "count"));

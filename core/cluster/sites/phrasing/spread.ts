@@ -7,10 +7,14 @@ import { listedCounts } from "./count_list.ts";
 import { isBare } from "./counts.ts";
 import type { Phrase } from "./grammar.ts";
 import { type Described, disagreement, type Group, membersOf, type Sites } from "./groups.ts";
-import { is, notUnderstood, quotable, textOf } from "./words.ts";
+import { is, notUnderstood, quotable, textOf, type Word } from "./words.ts";
 
 /** "5 nodes in 3 zones", "3 zones, 2 nodes each", "3 nodes, one per zone" or "3 zones: 2+2+1". */
-export function spreadSites(phrases: readonly Phrase[], sites: Sites | null): Described {
+export function spreadSites(
+  phrases: readonly Phrase[],
+  sites: Sites | null,
+  words: readonly Word[],
+): Described {
   const groups = phrases.filter((phrase): phrase is Group => "amounts" in phrase);
   const isProduct = phrases.length === 2 && sites !== null && phrases[1]!.separator?.kind === "times";
   const perSite = groups.filter(({ each }) => isProduct || each !== null);
@@ -44,6 +48,10 @@ export function spreadSites(phrases: readonly Phrase[], sites: Sites | null): De
     ? !sites!.hasPreposition
     : count === 1 && sites!.separator?.text === "+";
   if (count === 0 || voters < count || isSum) throw disagreement(total, sites!);
+  // "2 DCs of 3 nodes" may have three or six, too.
+  const afterSites = words[words.indexOf(sites!.noun) + 1];
+  const mayBePerSite = sites === phrases[0] && /^(of|has|have|runs?)$/i.test(afterSites?.text ?? "");
+  if (count > 1 && mayBePerSite) throw disagreement(sites!, total);
   // As evenly as possible: 2+2+1.
   const spread = Array.from({ length: count }, (_, site) => Math.ceil((voters - site) / count));
   return { sites: spread.map((voters) => ({ voters, learners })), distance };

@@ -39,12 +39,14 @@ export function ruleText(name: AlertName, { expr, forMinutes, severity }: Alert)
 const warning = (forMinutes: number, expr: string): Alert => ({ expr, forMinutes, severity: "warning" });
 const critical = (forMinutes: number, expr: string): Alert => ({ expr, forMinutes, severity: "critical" });
 
+const anyOf = (names: readonly string[]) => names.length > 1 ? `(${names.join("|")})` : names.join();
+
 /** The alert for a value beyond a threshold. */
 function limited(alert: Alert, sign: Limit["sign"], threshold: number): Alert & Limit {
   return { ...alert, expr: `${alert.expr} ${sign} ${threshold}`, sign, threshold };
 }
 
-export function alertsOf(timeouts: SetupForm["timeouts"]) {
+export function alertsOf(timeouts: SetupForm["timeouts"], farMachines: readonly string[] = []) {
   const { heartbeatMs, electionMs } = timeouts ?? { heartbeatMs: 100, electionMs: 1000 };
   const size = `etcd_mvcc_db_total_size_in_bytes{${ETCD}}`;
   const quota = `etcd_server_quota_backend_bytes{${ETCD}}`;
@@ -69,6 +71,11 @@ export function alertsOf(timeouts: SetupForm["timeouts"]) {
     },
     EtcdMemberWithoutLeader: limited(critical(1, `etcd_server_has_leader{${ETCD}}`), "<", 1),
     EtcdTwoLeaders: limited(critical(1, `sum(etcd_server_is_leader{${ETCD}})`), ">", 1),
+    // The generated scrape configuration labels a member with its name. Prometheus' default adds the port.
+    EtcdFarLeader: {
+      ...warning(1, `etcd_server_is_leader{${ETCD},instance=~"${anyOf(farMachines)}(:.*)?"} == 1`),
+      isFor: () => farMachines.length > 0,
+    },
     // The highest of all members, because one that rejoins begins at revision 1.
     EtcdRevisionWentBack: limited(
       critical(2, `max(${revision}) - max(max_over_time(${revision}[1h] offset 1m))`),

@@ -1,6 +1,7 @@
 // Generates the deployment's README: the bootstrap steps and the recovery runbooks.
 
 import { majorityOf } from "#core/member/raft/quorum.ts";
+import { endpointsOf } from "../form.ts";
 import { FIRST_START, METRIC_FILES, SCRIPTS } from "./draft.ts";
 import { type PrintedProcedure, procedureWords } from "../../procedures/procedures.ts";
 import type { ProcedureWords } from "../../procedures/en.ts";
@@ -49,6 +50,7 @@ export function guideText(deployment: Deployment, words: ReviewWords): string {
       parts.has("renewal") && [guide.cron, "17 9 * * * /path/to/etcd-setup/renew.sh"],
       linkMetrics,
       parts.has("metrics") && [guide.monitoring],
+      [guide.endpoints(endpointsOf(form).join(","))],
     ]),
     section(guide.expired, [isEncrypted && [guide.renewNow, "./certificates.sh", "./send.sh NAME"]]),
     ...runbooksOf(deployment, words).map((printed) => runbook(printed, procedureWords(words.language))),

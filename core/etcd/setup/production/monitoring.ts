@@ -45,7 +45,8 @@ function scrape({ machines, parts }: Deployment): string {
 }
 
 function rules(deployment: Deployment, words: ReviewWords): string {
-  const alerts = Object.entries(alertsOf(deployment.form.timeouts)) as [AlertName, Alert][];
+  const { timeouts, farMachines } = deployment.form;
+  const alerts = Object.entries(alertsOf(timeouts, farMachines)) as [AlertName, Alert][];
   const wanted = alerts.filter(([, { isFor }]) => isFor?.(deployment) ?? true);
   return lines(
     "groups:",

@@ -34,6 +34,7 @@ export const WORDS_EN = {
       "On each machine, allow one start with an empty data directory, then start etcd. The order does not matter: " +
       `the unit stays "activating" until ${quorum} ${quorum === 1 ? "member is" : "members are"} running.`,
     check: "On any machine, check that all members respond and that one is the leader.",
+    endpoints: (urls: string) => `Give your applications these endpoints: \`${urls}\`.`,
     timers: "On each machine, start the timers.",
     firstSnapshot:
       "On each machine, take the first snapshot. Edit `etcd-snapshot` so that it copies snapshots off the machine.",
@@ -72,6 +73,7 @@ export const WORDS_EN = {
       "Members have different data at the same revision. Find them with etcd-ctl endpoint hashkv. After the repair, run systemctl start etcd-snapshot to compare again.",
     EtcdMemberWithoutLeader: "MEMBER has no leader and cannot write. Check its network and certificates.",
     EtcdTwoLeaders: "There are two leaders. Compare their cluster IDs: they may be in separate clusters.",
+    EtcdFarLeader: "MEMBER leads from a far site, so every write is slow. Run etcd-ctl move-leader.",
     EtcdRevisionWentBack: "The revision has decreased. After a restore, restart all clients with watches.",
     EtcdPeerUnreachable: "MEMBER cannot send to peer {{ $labels.To }}.",
     EtcdLeaderChanges: "About four or more leader changes in 15 minutes. Look for a slow disk or network.",

@@ -33,6 +33,7 @@ export const WORDS_ZH: ReviewWords = {
     start: (quorum) =>
       `在每台机器上，允许一次没有数据的启动，然后启动。先后顺序不限：有 ${quorum} 个成员运行之前，状态都是“activating”。`,
     check: "在任意一台机器上确认：所有成员都有响应，其中一个是领导者。",
+    endpoints: (urls) => `把这些端点交给应用：\`${urls}\`。`,
     timers: "在每台机器上启动定时器。",
     firstSnapshot: "在每台机器上保存第一份快照。把复制到别处的命令加进 `etcd-snapshot`。",
     cron:
@@ -68,6 +69,7 @@ export const WORDS_ZH: ReviewWords = {
       "同一修订版本下各成员的数据不一致。用 etcd-ctl endpoint hashkv 找出是哪一个；修复之后用 systemctl start etcd-snapshot 重新比较。",
     EtcdMemberWithoutLeader: "MEMBER 没有领导者，连接它的客户端无法写入。请检查网络和证书。",
     EtcdTwoLeaders: "有两个领导者。请比较它们的集群 ID：可能已经是两个集群。",
+    EtcdFarLeader: "远端站点的 MEMBER 成了领导者，每次写入都会变慢。请运行 etcd-ctl move-leader。",
     EtcdRevisionWentBack: "集群的修订版本倒退了。如果刚从快照恢复，请重启所有使用监听（watch）的客户端。",
     EtcdPeerUnreachable: "MEMBER 向成员 {{ $labels.To }} 发送消息失败。",
     EtcdLeaderChanges: "15 分钟内换了约四次或更多次领导者。请检查磁盘或网络是否变慢。",

@@ -28,7 +28,7 @@ export const ANSWER_EN = {
   time,
   sentences: (parts: readonly (string | false)[]) => parts.filter(Boolean).join(" "),
   questions: { survive: "What does it survive?", fast: "How fast is it?", fit: "Will it fit?" },
-  moreDetails: "Add --details for the reasons, the advised flags, and memory and disk sizes.",
+  moreDetails: "Add --details for every loss, the reasons, and memory and disk sizes.",
   strayUnit: (unit: string) => `Write a quantity without a space or in quotes, like 2${unit} or "2 ${unit}".`,
   strayNumber: (word: string) =>
     `"${word}" belongs neither to the placement nor to a flag. A flag takes one word, like --rtt A-B=2,A-C=30.`,
@@ -53,6 +53,9 @@ export const ANSWER_EN = {
     "release": "Choose an etcd release from 3.4 to 3.7, like 3.5.",
     "up": "Write a percentage from 0 to 100, like 99.5.",
     "zoneUp": "Write a percentage from 0 to 100, like 99.95.",
+    "survive": "Choose a loss, like member, two-members, site or site+member.",
+    "availability": "Write a percentage from 50 to 100, like 99.99.",
+    "latency": "Write a time of up to a minute, like 50ms.",
   } satisfies Record<FieldName, string>,
   summary: {
     parts: { roundTrips: "Round trips", leader: "Leader", disk: "Disk", workload: "Workload" },
@@ -301,7 +304,7 @@ export const ANSWER_EN = {
     live: (size: string) => `The live data takes ${size}.`,
     range: (min: string, max: string) => `${min} to ${max}`,
     typical: (size: string) =>
-      `Kubernetes objects vary widely in number and size. The advice assumes ${size}; enter today’s database size for a closer answer.`,
+      `Kubernetes objects vary widely in number and size. A typical cluster takes ${size}; enter today’s database size for a closer answer.`,
     couldBe: (range: string) => `Depending on its objects, it may need ${range}.`,
     neverCompacted: "Without compaction, etcd also keeps every old revision.",
     wouldNeed: (size: string) => `With its history, it would need ${size}.`,
@@ -352,7 +355,7 @@ export const ANSWER_EN = {
         printCount(mb)
       } MB. For millions of keys, etcd’s rule of thumb is 8 to 16 cores, so test with your own data.`,
     machineRule:
-      "Memory should be at least twice the quota and twice the estimate. Many reads call for more.",
+      "The memory is that of etcd’s example for this load, or twice the quota or the estimate if that is more. Many reads call for more.",
     watchers: (count: number, memory: string, traffic: string) => ({
       title: `Allow ${memory} of memory for ${counted(count, "watching client")}.`,
       text:

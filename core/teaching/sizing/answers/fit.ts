@@ -1,7 +1,7 @@
 // Builds the answer to "Will it fit?". The verdict is for the cluster as described. Memory, disk and hardware
 // are for the cluster with the advised flags.
 
-import { type Advice, adviceFor, peakRangeOf, releasesCovered } from "../model/advice.ts";
+import { type Advice, adviceFor, capacityFor, peakRangeOf, releasesCovered } from "../model/advice.ts";
 import { capacityOf, FOREVER_SECONDS, limitOf } from "../model/capacity.ts";
 import { type Description, statedValue } from "../model/description.ts";
 import { HORIZON_SECONDS, keepsLongLog, raftLogBytes, WATCHER_BYTES } from "../model/footprint.ts";
@@ -61,7 +61,7 @@ function verdictOf(
   { fit: words, time, sentences }: AnswerStrings,
 ): SizingAnswer {
   const { workload } = description;
-  const capacity = capacityOf(workload), range = peakRangeOf(description);
+  const capacity = capacityFor(description), range = peakRangeOf(description);
   const { secondsUntilQuota, verdict } = capacity;
   const [live, peak, quota] = [
     printBytes(capacity.liveBytes),

@@ -60,7 +60,7 @@ function placementNotices(description: Description, words: Words) {
     sites.length === 1 && !isMeantToSpread(description) && (roundTrips.has("0-1") || isAllOverridden) &&
     words.noOtherSite,
     sites.length > 1 && isAllOverridden && words.everyPairNamed,
-    isOnePerSite && roundTrips.has("local") && words.noNeighbour,
+    isOnePerSite && !stated.choosesCounts && roundTrips.has("local") && words.noNeighbour,
     sites.length === 1 && statedValue(stated, "leader") !== null && words.onlySite,
     memberCountOf(placement) - voterCountOf(placement) > 1 && words.learners,
   ];

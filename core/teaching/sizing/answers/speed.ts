@@ -15,6 +15,7 @@ import {
   neighbouringSizes,
 } from "../model/sizes_compared.ts";
 import { totalWritesPerSecond } from "../model/workload.ts";
+import { isRateRuledOut, ratePerClient, requestsInFlightMin } from "../model/write_rate.ts";
 import { timeoutFlags, timeoutsOf } from "../timeouts.ts";
 import { type Fact, msRange, secondsRange, type SizingAnswer } from "./answer.ts";
 import type { AnswerStrings } from "./en.ts";
@@ -31,7 +32,7 @@ export function speedAnswer(description: Description, text: AnswerStrings): Spee
   const range = msRange({ min: Math.min(...latencies), max: Math.max(...latencies) });
   const worst = worstLeaderSite(description);
   const disk = diskVerdict(fsyncMs);
-  const { isRuledOut, ...rate } = rateFact(description, text);
+  const isRuledOut = isRateRuledOut(description);
   const timeouts = timeoutsOf(placement);
   // The slowest syncs are assumed to take twice the typical time.
   const delaysHeartbeats = 2 * fsyncMs >= timeouts.heartbeatMs;
@@ -74,7 +75,7 @@ export function speedAnswer(description: Description, text: AnswerStrings): Spee
         flags: [...timeoutFlags(timeouts), ...(workload.release === "3.4" ? ["--pre-vote"] : [])],
       },
       disk: words.disk[disk](fsyncMs),
-      rate,
+      rate: rateFact(description, text),
       members: membersFact(description, text),
     },
   };
@@ -127,32 +128,20 @@ export function costRows(description: Description, text: AnswerStrings) {
   });
 }
 
-/**
- * Little's law: no more writes finish per second than the requests in flight, divided by the shortest
- * latency.
- */
-function rateFact(
-  description: Description,
-  { speed: words, sentences }: AnswerStrings,
-): Fact & { isRuledOut: boolean } {
+export function rateFact(description: Description, { speed: words, sentences }: AnswerStrings): Fact {
   const { workload } = description;
   const rate = totalWritesPerSecond(workload);
-  if (rate > BENCHMARK_WRITES_PER_SECOND) {
-    return { isRuledOut: true, ...words.outOfReach(rate, BENCHMARK_WRITES_PER_SECOND) };
-  }
-  // Even a single member on a RAM disk takes some time.
-  const perClient = 1e3 / Math.max(0.01, Math.min(...healthyLatenciesMs(description)));
-  const needed = Math.ceil(rounded(rate / perClient, 12));
-  const isRuledOut = workload.clients !== null && workload.clients < needed;
+  if (rate > BENCHMARK_WRITES_PER_SECOND) return words.outOfReach(rate, BENCHMARK_WRITES_PER_SECOND);
+  const needed = requestsInFlightMin(description);
+  const isRuledOut = isRateRuledOut(description);
   return {
-    isRuledOut,
     title: isRuledOut
-      ? words.ruledOut(rate, workload.clients)
+      ? words.ruledOut(rate, workload.clients!)
       : needed > 1
       ? words.inFlight(rate, needed)
       : words.measureRate,
     text: sentences([
-      words.perClient(rounded(perClient)),
+      words.perClient(rounded(ratePerClient(description))),
       workload.clients !== null && !isRuledOut && words.enoughClients(workload.clients),
       isRuledOut ? words.inFlight(rate, needed) : words.checkPerf(...perfLoadOf(workload)),
     ]),

@@ -1,9 +1,8 @@
 // Summarises each part of a cluster description, and says how much of it was assumed.
 
 import { sitePairs } from "#core/cluster/sites/placement.ts";
-import { statedRoundTripMs } from "#core/cluster/sites/placement_text.ts";
 import { type Description, type FieldName, statedValue } from "../model/description.ts";
-import { isAssumed } from "../model/round_trips.ts";
+import { isRoundTripAssumed } from "../model/guesses.ts";
 import type { AnswerStrings } from "./en.ts";
 
 export type Part = "roundTrips" | "leader" | "disk" | "workload";
@@ -39,9 +38,7 @@ export function summaryOf(description: Description, { summary: text }: AnswerStr
     summary(
       "roundTrips",
       [trips()],
-      pairs.map((pair) =>
-        !isAssumed(stated.roundTrips) && statedRoundTripMs(stated.roundTrips, pair) !== undefined
-      ),
+      pairs.map((pair) => !isRoundTripAssumed(description, pair)),
     ),
     ...(sites.length > 1
       ? [summary("leader", [text.leader(sites[description.leader]!.name)], [has("leader")])]

@@ -25,7 +25,7 @@ export const ANSWER_ZH: AnswerStrings = {
   time,
   sentences: (parts) => parts.filter(Boolean).join(""),
   questions: { survive: "能容忍哪些故障？", fast: "有多快？", fit: "装得下吗？" },
-  moreDetails: "加上 --details，可以看到依据、建议的参数，以及内存和磁盘的大小。",
+  moreDetails: "加上 --details，可以看到每种故障、依据，以及内存和磁盘的大小。",
   strayUnit: (unit) => `数字和单位之间不要留空格，或者加上引号，例如 2${unit} 或 "2 ${unit}"。`,
   strayNumber: (word) =>
     `“${word}”既不属于部署方案，也不属于任何选项。每个选项只带一个值，例如 --rtt A-B=2,A-C=30。`,
@@ -50,6 +50,9 @@ export const ANSWER_ZH: AnswerStrings = {
     "release": "请选择 3.4 到 3.7 之间的 etcd 版本，例如 3.5。",
     "up": "请填写 0 到 100 之间的百分数，例如 99.5。",
     "zoneUp": "请填写 0 到 100 之间的百分数，例如 99.95。",
+    "survive": "请选择一种故障，例如 member、two-members、site 或 site+member。",
+    "availability": "请填写 50 到 100 之间的百分数，例如 99.99。",
+    "latency": "请填写不超过一分钟的时间，例如 50ms。",
   },
   summary: {
     parts: { roundTrips: "往返时延", leader: "领导者", disk: "磁盘", workload: "负载" },
@@ -265,7 +268,7 @@ export const ANSWER_ZH: AnswerStrings = {
     live: (size) => `有效数据占 ${size}。`,
     range: (min, max) => `${min} 到 ${max}`,
     typical: (size) =>
-      `Kubernetes 对象的数量和大小差别很大。下面的建议按 ${size} 计算；填写当前数据库大小，结果会更准确。`,
+      `Kubernetes 对象的数量和大小差别很大。典型的集群占 ${size}；填写当前数据库大小，结果会更准确。`,
     couldBe: (range) => `视对象的情况，可能需要 ${range}。`,
     neverCompacted: "不压缩时，etcd 还会保留每一个旧的修订版本。",
     wouldNeed: (size) => `加上历史版本，共需要 ${size}。`,
@@ -312,7 +315,8 @@ export const ANSWER_ZH: AnswerStrings = {
       `核数取自 etcd 文档中请求量和客户端数相当的示例。那个示例最多只存 ${
         printCount(mb)
       } MB。键多达数百万个时，etcd 的经验值是 8 到 16 核，所以请用自己的数据测试。`,
-    machineRule: "内存应不少于配额的两倍和估算值的两倍。读请求很多时需要更高的配置。",
+    machineRule:
+      "内存取自 etcd 文档中这一档负载的示例；如果配额或估算值的两倍更大，则取较大者。读请求很多时需要更高的配置。",
     watchers: (count, memory, traffic) => ({
       title: `${printCount(count)} 个监听客户端约需 ${memory} 内存。`,
       text:

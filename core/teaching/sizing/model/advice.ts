@@ -39,7 +39,7 @@ const YEAR_SECONDS = 365 * 86_400;
 
 export function adviceFor(description: Description): Advice {
   const workload = advisedWorkload(description);
-  const capacity = capacityOf(workload);
+  const capacity = capacityFor({ ...description, workload });
   if (capacity.verdict === "full") return { workload, capacity, needs: null };
   const [light, heavy] = extremesOf({ ...description, workload });
   const [release] = releasesCovered(description);
@@ -64,6 +64,14 @@ export function adviceFor(description: Description): Advice {
   };
 }
 
+/** The workload's capacity, which is also tight if the upper end of its range leaves no headroom. */
+export function capacityFor(description: Description): Capacity {
+  const { workload } = description;
+  const capacity = capacityOf(workload);
+  const mayBeTight = HEADROOM * (peakRangeOf(description)?.max ?? 0) > workload.quotaBytes;
+  return capacity.verdict === "fits" && mayBeTight ? { ...capacity, verdict: "tight" } : capacity;
+}
+
 /** The releases that the advice holds on. The first needs the most memory and disk. */
 export function releasesCovered(
   { stated, workload }: Description,
@@ -73,7 +81,12 @@ export function releasesCovered(
 
 /** The workload with the advised retention, quota and snapshot count. */
 export function advisedWorkload(description: Description): Workload {
-  const workload = withHeadroom(description.workload);
+  const typical = withHeadroom(description.workload);
+  // A Kubernetes database may settle anywhere in a range, and the quota has to hold twice its upper end.
+  const highestBytes = peakRangeOf({ ...description, workload: typical })?.max ?? 0;
+  const wantedBytes = Math.min(Math.ceil(HEADROOM * highestBytes / GIB) * GIB, ADVISED_QUOTA_BYTES_MAX);
+  const needsMore = HEADROOM * highestBytes > typical.quotaBytes && wantedBytes > typical.quotaBytes;
+  const workload = needsMore ? { ...typical, quotaBytes: wantedBytes } : typical;
   const oldest = { ...workload, release: releasesCovered(description)[0] };
   const snapshotCount = Math.min(snapshotCountOf(oldest), SHORT_LOG.snapshotCount);
   const [before, after] = [oldest, { ...oldest, snapshotCount }].map((one) =>

@@ -48,15 +48,8 @@ export function clientRow(description: Description, loss: Loss): ClientRow {
       leaders: mayChange ? [...placement.sites.keys()].filter(canLead) : [leader],
     };
   });
-  const clients = placement.sites.map((_, site): Service => {
-    if ("site" in loss && loss.site === site) return "down";
-    const all = cases.flatMap(({ outage, leaders }) =>
-      leaders.map((leader) => writeLatencyMs(description, { outage, leader, site }))
-    );
-    const served = all.filter((ms) => ms !== null);
-    if (served.length === 0) return "not-served";
-    return served.length < all.length ? "depends" : { min: Math.min(...served), max: Math.max(...served) };
-  });
+  const clients = servicesOf(description, cases)
+    .map((service, site) => "site" in loss && loss.site === site ? "down" : service);
   const failover = cases.find(({ mayChange }) => mayChange);
   if (!failover) return { ...row, clients, pauseMs: null };
   const { min, max } = failoverPauseMs(description, failover.outage);
@@ -66,6 +59,28 @@ export function clientRow(description: Description, loss: Loss): ClientRow {
     clients,
     pauseMs: { min: cases.some(({ mayStay }) => mayStay) ? 0 : min, max },
   };
+}
+
+/** By the clients' site, over these outages and the sites that may lead in each. */
+export function servicesOf(
+  description: Description,
+  cases: readonly { readonly outage: Outage; readonly leaders: readonly number[] }[],
+): Service[] {
+  return description.placement.sites.map((_, site) => {
+    const all = cases.flatMap(({ outage, leaders }) =>
+      leaders.map((leader) => writeLatencyMs(description, { outage, leader, site }))
+    );
+    const served = all.filter((ms) => ms !== null);
+    if (served.length === 0) return "not-served";
+    return served.length < all.length ? "depends" : { min: Math.min(...served), max: Math.max(...served) };
+  });
+}
+
+/** Every way to lose one voter other than the leader. */
+export function followerOutages({ placement, leader }: Description): Outage[] {
+  return outagesOf(placement, { kind: "member" }).filter((outage) =>
+    runningVoters(placement, outage)[leader]! > 0
+  );
 }
 
 /**

@@ -1,10 +1,24 @@
 // One description of a cluster. The page, its link and `flotilla sizing` state it in the same text fields,
 // and whatever they leave out is assumed.
 
-import { Failure, type Reason } from "#core/base/reason.ts";
-import { type Placement, placementOf, type Site, siteIndexOf } from "#core/cluster/sites/placement.ts";
-import { parsePlacement, readRoundTrips, type StatedRoundTrips } from "#core/cluster/sites/placement_text.ts";
+import { Failure } from "#core/base/reason.ts";
+import {
+  type Placement,
+  placementOf,
+  type Site,
+  siteIndexOf,
+  sitePairs,
+} from "#core/cluster/sites/placement.ts";
+import {
+  type ParsedPlacement,
+  parsePlacement,
+  parseSiteNames,
+  readRoundTrips,
+  statedRoundTripMs,
+  type StatedRoundTrips,
+} from "#core/cluster/sites/placement_text.ts";
 import { SETUP_RELEASES } from "#core/etcd/setup/form.ts";
+import { type Goal, GOALS } from "../losses.ts";
 import { DISK_FSYNC_MS, DISK_KINDS, type DiskKind } from "./disk.ts";
 import { withDatabaseSize } from "./kubernetes.ts";
 import {
@@ -19,7 +33,7 @@ import {
   parseRate,
   plainText,
 } from "./quantities.ts";
-import { ASSUMED, placementWith, roundTripsMeant } from "./round_trips.ts";
+import { ASSUMED, matchedSites, placementWith, reindexed, roundTripsMeant } from "./round_trips.ts";
 import { PRESETS, presetWorkload, type Retention, type Workload } from "./workload.ts";
 
 /** The user's input, before defaults are applied. */
@@ -27,7 +41,11 @@ export interface Stated {
   readonly sites: readonly Site[];
   /** The words from which a terminal's sites were read. */
   readonly typedSites?: string;
+  /** Only the sites' names were given, and Sizing chooses the counts. Until then, each site has one voter. */
+  readonly choosesCounts?: boolean;
   readonly roundTrips: StatedRoundTrips;
+  /** Values for missing round trips that a link or an earlier description has assumed, and that must not move. */
+  readonly guesses?: StatedRoundTrips;
   /** As typed. A field that cannot be read counts as missing; `invalidFields` finds those. */
   readonly fields: Fields;
 }
@@ -49,6 +67,14 @@ const between = (value: number | null, [min, max]: readonly [number, number]) =>
   value !== null && value >= min && value <= max ? value : null;
 const oneOf = <T extends string>(words: readonly T[], text: string) =>
   words.find((word) => word === plainText(text).replace(/^(k[038]s|kubeadm|rke2)$/, "kubernetes")) ?? null;
+
+/** "site", "a zone", "2 nodes" or "site+member", whose "+" arrives from an address as a space. */
+function goalIn(text: string): Goal | null {
+  const words = plainText(text).replace(/\b(zone|region)\b/, "site").replace(/\bnode/, "member")
+    .split(/[-+,_ ]+/).filter((word) => !["a", "any", "one", "1", "and"].includes(word));
+  const spoken = words.join(" ").replace(/^2\b/, "two");
+  return GOALS.find(({ kind }) => kind.replace(/[-+]/, " ") === spoken)?.kind ?? null;
+}
 
 /** By the name of the flag and of the link's parameter. Each returns null for text that it rejects. */
 const PARSERS = {
@@ -80,6 +106,10 @@ const PARSERS = {
   "release": (text: string) => oneOf(SETUP_RELEASES, plainText(text).replace(/^v?(\d\.\d+)(\.\d+)?$/, "$1")),
   "up": (text: string) => between(parsePercent(text), [0, 1]),
   "zoneUp": (text: string) => between(parsePercent(text), [0, 1]),
+  "survive": goalIn,
+  // "0.999" is meant as a share, and would be read as a percentage.
+  "availability": (text: string) => between(parsePercent(text), [0.5, 1]),
+  "latency": (text: string) => between(parseMs(text), [0.001, 60_000]),
 };
 
 export type FieldName = keyof typeof PARSERS;
@@ -112,7 +142,7 @@ export function describe(stated: Stated): Description {
   const siteUptime = read("zoneUp") ?? Math.max(0.9995, memberUptime);
   return {
     stated,
-    placement: placementWith(stated.sites, stated.roundTrips),
+    placement: placementWith(stated.sites, new Map([...stated.guesses ?? [], ...stated.roundTrips])),
     leader: read("leader") ?? stated.sites.findIndex(({ voters }) => voters > 0),
     disk: read("fsync") === null ? disk : null,
     fsyncMs: read("fsync") ?? DISK_FSYNC_MS[disk],
@@ -149,16 +179,28 @@ function workloadOf(stated: Stated): Workload {
  */
 export function describeText(
   placement: string,
-  fields: Fields & { readonly rtt?: string | null } = {},
+  fields: TextFields = {},
 ): Description {
-  const fail = (reason: Reason): never => {
-    throw new Failure(reason);
-  };
-  const parsed = parsePlacement(placement);
-  const { sites } = parsed.ok ? parsed.placement : fail(parsed.error);
+  const stated = statedBy(parsePlacement(placement), fields);
+  return describe({ ...stated, roundTrips: roundTripsMeant(placement, stated.roundTrips) });
+}
+
+/**
+ * `describeSites("dc1,dc2,cloud", { survive: "site" })`, for `choose`.
+ * @throws Failure for a bad name or round trip.
+ */
+export function describeSites(names: string, fields: TextFields = {}): Description {
+  return describe({ ...statedBy(parseSiteNames(names), fields), choosesCounts: true });
+}
+
+type TextFields = Fields & { readonly rtt?: string | null };
+
+function statedBy(parsed: ParsedPlacement, fields: TextFields): Stated {
+  if (!parsed.ok) throw new Failure(parsed.error);
+  const { sites } = parsed.placement;
   const trips = readRoundTrips(fields.rtt ?? "", placementOf(sites));
-  const roundTrips = roundTripsMeant(placement, trips.ok ? trips.stated : fail(trips.error));
-  return describe({ sites, roundTrips, fields });
+  if (!trips.ok) throw new Failure(trips.error);
+  return { sites, roundTrips: trips.stated, fields };
 }
 
 /** Three members in three zones. The lesson, the guide and Sizing all start from it, so their figures agree. */
@@ -166,12 +208,38 @@ export function usualCluster(fields: Fields = {}): Description {
   return describe({ sites: placementOf([1, 1, 1]).sites, roundTrips: ASSUMED.zones, fields });
 }
 
-/** The same network, leader, disk and workload with other members. Sites correspond by position. */
-export function withSites(
-  { stated: { roundTrips, fields }, leader }: Description,
-  sites: readonly Site[],
-): Description {
-  return describe({ sites, roundTrips, fields: { ...fields, leader: sites[leader]?.name ?? null } });
+/** The same network, leader, disk and workload with other members. */
+export function withSites(description: Description, sites: readonly Site[]): Description {
+  const stated = statedFor(description, sites);
+  const leader = matchedSites(description.placement.sites, sites).indexOf(description.leader);
+  return describe({ ...stated, fields: { ...stated.fields, leader: sites[leader]?.name ?? null } });
+}
+
+/** The same input for other members. Two sites keep their round trip, whether it was given or assumed. */
+export function statedFor({ stated, placement, leader }: Description, sites: readonly Site[]): Stated {
+  const indexes = matchedSites(placement.sites, sites);
+  const roundTrips = reindexed(stated.roundTrips, indexes);
+  const before = sitePairs(sites.length).flatMap(([a, b]) => {
+    const ms = placement.roundTripsMs[indexes[a]!]?.[indexes[b]!];
+    return ms === undefined ? [] : [[`${a}-${b}`, ms] as const];
+  });
+  const hasLeader = statedValue(stated, "leader") !== null;
+  const fields = hasLeader
+    ? { ...stated.fields, leader: sites[indexes.indexOf(leader)]?.name ?? null }
+    : stated.fields;
+  return withGuesses({ sites, roundTrips, fields }, new Map(before));
+}
+
+/** Adds those of `guesses` that are not stated, unless the description would assume the same by itself. */
+export function withGuesses(stated: Stated, guesses: StatedRoundTrips): Stated {
+  const { roundTripsMs } = placementWith(stated.sites, stated.roundTrips);
+  const missing = sitePairs(stated.sites.length).flatMap(([a, b]) => {
+    const ms = guesses.get(`${a}-${b}`);
+    const isOpen = ms !== undefined && statedRoundTripMs(stated.roundTrips, [a, b]) === undefined;
+    return isOpen ? [{ key: `${a}-${b}`, ms, differs: ms !== roundTripsMs[a]![b] }] : [];
+  });
+  if (!missing.some(({ differs }) => differs)) return stated;
+  return { ...stated, guesses: new Map(missing.map(({ key, ms }) => [key, ms])) };
 }
 
 /** Null if the field is assumed. */

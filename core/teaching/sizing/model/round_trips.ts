@@ -8,10 +8,10 @@ import {
   placementOf,
   type Site,
   SITE_COUNT_MAX,
+  siteLetter,
   sitePairs,
 } from "#core/cluster/sites/placement.ts";
 import { distanceIn, statedRoundTripMs, type StatedRoundTrips } from "#core/cluster/sites/placement_text.ts";
-import { namesSeveralRegions } from "./site_names.ts";
 
 /** Site by site, so that adding a site changes no earlier assumption: A–B, A–C, B–C, A–D, … */
 export const ALL_PAIRS = sitePairs(SITE_COUNT_MAX).toSorted((one, other) => one[1] - other[1]);
@@ -34,15 +34,30 @@ export function roundTripsMeant(placementText: string, stated: StatedRoundTrips)
   return distance === null ? stated : ASSUMED[distance];
 }
 
-/** The round trips after a placement is typed. Only a text that names zones or regions replaces assumed ones. */
-export function roundTripsAfterTyping(
-  { text, sites }: { readonly text: string; readonly sites: readonly Site[] },
-  shown: StatedRoundTrips,
-): StatedRoundTrips {
-  if (!isAssumed(shown)) return roundTripsMeant(text, shown);
-  const meant = roundTripsMeant(text, new Map());
-  const contradictsZones = shown === ASSUMED.zones && namesSeveralRegions(sites);
-  return meant.size > 0 || contradictsZones ? meant : shown;
+/**
+ * For each of `others`, its index among `own`. The name decides. A site that has only its letter stands for the
+ * one in its position. Any other site is new, and gets an index after the last.
+ */
+export function matchedSites(own: readonly Site[], others: readonly Site[]): number[] {
+  const byName = others.map(({ name }) =>
+    own.findIndex((site) => site.name.toLowerCase() === name.toLowerCase())
+  );
+  let nextIndex = own.length;
+  return others.map(({ name }, at) => {
+    if (byName[at]! >= 0) return byName[at]!;
+    const isFree = at < own.length && !byName.includes(at);
+    return isFree && [name, own[at]!.name].includes(siteLetter(at)) ? at : nextIndex++;
+  });
+}
+
+/** The same round trips for another list of sites, whose site i was site `indexes[i]`. */
+export function reindexed(roundTrips: StatedRoundTrips, indexes: readonly number[]): StatedRoundTrips {
+  if (isAssumed(roundTrips) || indexes.every((index, at) => index === at)) return roundTrips;
+  return new Map([...roundTrips].flatMap(([key, ms]) => {
+    if (key === "all" || key === "local") return [[key, ms] as const];
+    const pair = key.split("-").map((index) => indexes.indexOf(Number(index)));
+    return pair.includes(-1) ? [] : [[pair.sort().join("-"), ms] as const];
+  }));
 }
 
 /** Each missing round trip gets the value nearest to its default that keeps the triangle inequality. */

@@ -1,7 +1,5 @@
 // What the names of sites suggest about the distances between them.
 
-import type { Site } from "#core/cluster/sites/placement.ts";
-
 /** "us-east-1" of AWS or "europe-west3" of Google Cloud, with or without a zone's letter behind it. */
 const CLOUD_REGION = /^[a-z]+-(?:north|south|east|west|central)+-?\d+/;
 
@@ -16,14 +14,11 @@ const PLAIN_WORD = new RegExp(`^(?:${
 const PLAIN_CHINESE =
   /机房|机架|机柜|可用区|站点|数据|中心|同城|生产|灾备|备用|仲裁|[主备新旧老第号楼层栋区甲乙丙丁一二三四五六七八九]/g;
 
-export function namesSeveralRegions(sites: readonly Site[]): boolean {
-  return new Set(sites.flatMap(({ name }) => CLOUD_REGION.exec(name.toLowerCase()) ?? [])).size > 1;
-}
-
 /** True for "fra" and "ams", or 北京 and 上海. False for "fra1" and "fra2", or 机房A and 机房B. */
 export function namesSeveralPlaces(names: readonly string[]): boolean {
   const places = names.map((name) => placeIn(name.toLowerCase()));
-  return new Set(places.filter((place) => place !== "")).size > 1;
+  const hasRemote = names.length > 1 && names.some((name) => /异地|remote/i.test(name));
+  return hasRemote || new Set(places.filter((place) => place !== "")).size > 1;
 }
 
 function placeIn(name: string): string {

@@ -1,9 +1,7 @@
-// The same cluster with more or fewer members: what each size costs, and the smallest that meets
-// requirements.
+// The same cluster with more or fewer members, and what each size costs.
 
 import { memberCountOf, type Site, voterCountOf } from "#core/cluster/sites/placement.ts";
-import { quorumOf, votersLeft } from "../losses.ts";
-import { compositions, namesFor } from "../nearest_better.ts";
+import { namesFor } from "../nearest_better.ts";
 import {
   type FailurePlan,
   independentPlan,
@@ -11,8 +9,7 @@ import {
   type SharedFigures,
   sharedFigures,
 } from "../shared_failures.ts";
-import { SIZE_MAX, SIZES } from "../sizes.ts";
-import { healthyLatenciesMs, worstLeaderSite } from "./client_view.ts";
+import { SIZES } from "../sizes.ts";
 import { type Description, withSites } from "./description.ts";
 import { rounded } from "./quantities.ts";
 import { type KeySet, sumOver, totalWritesPerSecond } from "./workload.ts";
@@ -23,17 +20,6 @@ const HEARTBEAT_BYTES_PER_SECOND = 500;
 /** 1 Gbit/s, which etcd's hardware guide calls sufficient for common deployments. */
 const LINK_BYTES_PER_SECOND = 125e6;
 const USUAL_SITE_COUNT = 3;
-
-export interface Requirements {
-  /** Members that may fail, wherever they are. */
-  readonly failures: number;
-  /** Members that may fail together with any one site; null if no site has to be survived. */
-  readonly besidesSite: number | null;
-  readonly siteCount: number;
-  readonly availability: number | null;
-  /** For the clients of every site, wherever the leader is. */
-  readonly latencyMsMax: number | null;
-}
 
 /** This cluster with each of 1 to 9 voters. Its own size keeps its placement, and the others are spread evenly. */
 export function everySize(description: Description): Description[] {
@@ -100,40 +86,4 @@ export function failurePlanOf({ placement, uptime }: Description): FailurePlan {
 export function availabilityOf(description: Description): SharedFigures {
   // A description's sizes and uptimes are always valid.
   return sharedFigures(failurePlanOf(description)) as SharedFigures;
-}
-
-/**
- * The most available of the smallest placements that meet the requirements, or the first requirement that
- * none meets.
- */
-export function smallestPlacement(
-  description: Description,
-  wanted: Requirements,
-): Description | "tolerance" | "availability" | "latency" {
-  const names = namesFor(description.placement, wanted.siteCount);
-  const tolerant = compositions(SIZE_MAX, wanted.siteCount).flatMap((counts) => {
-    const candidate = withSites(
-      description,
-      counts.map((voters, site) => ({ name: names[site]!, voters, learners: 0 })),
-    );
-    const survives = (site: boolean, members: number) =>
-      votersLeft(counts, { site, members }) >= quorumOf(candidate.placement);
-    if (
-      !survives(false, wanted.failures) ||
-      (wanted.besidesSite !== null && !survives(true, wanted.besidesSite))
-    ) return [];
-    // Rounded, so that 2+2+1 and 1+2+2 tie and keep their order.
-    return [{
-      candidate,
-      size: voterCountOf(candidate.placement),
-      up: +availabilityOf(candidate).availability.toFixed(13),
-    }];
-  }).sort((a, b) => a.size - b.size || b.up - a.up);
-  const available = tolerant.filter(({ up }) => up >= (wanted.availability ?? 0));
-  const fast = available.find(({ candidate }) =>
-    Math.max(...healthyLatenciesMs(candidate, worstLeaderSite(candidate))) <=
-      (wanted.latencyMsMax ?? Infinity)
-  );
-  return fast?.candidate ??
-    (available.length > 0 ? "latency" : tolerant.length > 0 ? "availability" : "tolerance");
 }

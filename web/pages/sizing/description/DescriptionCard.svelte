@@ -10,7 +10,8 @@ import Problems from "./Problems.svelte";
 let { text }: { text: SizingStrings } = $props();
 const sizing = getSizing();
 const refusal = $derived(sizing.edits.refusalIn("sites"));
-const parts = $derived(summaryOf(sizing.description, text.answers));
+const isUnknown = $derived(refusal !== undefined || sizing.result.kind === "impossible");
+const parts = $derived(summaryOf(sizing.asked, text.answers));
 const counts = $derived(sizing.description.placement.sites.map(({ voters, learners }) => voters + learners));
 const assumed = $derived(
   parts.filter(({ assumed }) => assumed).map(({ part }) => text.answers.summary.parts[part]),
@@ -21,19 +22,21 @@ const assumed = $derived(
   type="button"
   class="card hstack gap-12"
   aria-haspopup="dialog"
-  onclick={() => (sizing.dialog = "description")}>
+  onclick={() => (sizing.showsForm = true)}>
   <b class="text-xl break-anywhere">
-    {refusal ? "?" : printPlacement({ sites: lettered(sizing.description.placement.sites) })}
+    {isUnknown ? "?" : printPlacement({ sites: lettered(sizing.description.placement.sites) })}
   </b>
   <span class="grow region" class:withdrawn={refusal}>
-    <span>{text.placement(counts)}</span>
+    <span class="break-anywhere">
+      {sizing.said.choosesCounts ? sizing.placementTexts.sites : text.placement(counts)}
+    </span>
     <span class="small-label">
       {[parts[0]!.lines[0], ...(assumed.length > 0 ? [text.editor.assumed(assumed)] : [])].join(" · ")}
     </span>
   </span>
   <span class="accent-text nowrap">{text.editor.edit}</span>
 </button>
-{#if sizing.dialog === null}<Problems {text} />{/if}
+{#if !sizing.showsForm}<Problems {text} />{/if}
 
 <style>
 button {

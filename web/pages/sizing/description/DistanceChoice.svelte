@@ -10,9 +10,7 @@ let { text }: { text: SizingStrings } = $props();
 const sizing = getSizing();
 const ROUND_TRIPS_MS = { building: defaultRoundTripMs(0, 0), ...DISTANCES_MS };
 const NAMES = ["building", "zones", "regions"] as const;
-const description = $derived(
-  sizing.description.placement.sites.length > 1 ? sizing.description : sizing.compared,
-);
+const description = $derived(sizing.asked.placement.sites.length > 1 ? sizing.asked : sizing.compared);
 /** A guess is not shown as chosen. */
 const chosen = $derived.by(() => {
   if (description === null || assumedRoundTripsMs(description).length > 0) return undefined;
@@ -25,7 +23,7 @@ const chosen = $derived.by(() => {
 
 {#if description && description.placement.sites.length > 1}
   <Choice
-    label={text.choose.apart}
+    label={text.editor.apart}
     words={NAMES}
     names={text.editor.distances}
     value={chosen ?? null}

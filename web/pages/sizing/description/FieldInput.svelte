@@ -23,8 +23,8 @@ const sizing = getSizing();
   label={label ?? text.fields[name]}
   edits={sizing.edits}
   field={name}
-  value={sizing.fields[name] ?? ""}
+  value={sizing.said.fields[name] ?? ""}
   {assumed}
   canRead={(typed) => statedValue({ ...sizing.description.stated, fields: { [name]: typed } }, name) !== null}
   error={text.answers.invalid[name]}
-  change={(typed) => (sizing.fields = { ...sizing.fields, [name]: typed || null })} />
+  change={(typed) => sizing.change({ fields: { ...sizing.said.fields, [name]: typed || null } })} />

@@ -9,6 +9,7 @@ import {
 } from "#core/cluster/sites/placement.ts";
 import Icon from "#web/kit/Icon.svelte";
 import type { SizingStrings } from "../en.ts";
+import { isPair } from "../said.ts";
 import { getSizing } from "../sizing.svelte.ts";
 import { withMemberIn } from "./edit_sites.ts";
 import PlacementInput from "./PlacementInput.svelte";
@@ -16,12 +17,31 @@ import PlacementInput from "./PlacementInput.svelte";
 let { text }: { text: SizingStrings } = $props();
 const sizing = getSizing();
 const id = $props.id();
-const sites = $derived(sizing.description.placement.sites);
-const isFull = $derived(memberCountOf({ sites }) === MEMBER_COUNT_MAX);
+const { choosesCounts } = $derived(sizing.said);
+/** Where Sizing chooses the counts, a site may get no member. */
+const sites = $derived(
+  sizing.said.sites.map((site) => {
+    const chosen = sizing.description.placement.sites.find(({ name }) => name === site.name);
+    return sizing.result.kind === "placement" && chosen ? chosen : { ...site, voters: 0 };
+  }),
+);
+const isFull = $derived(!choosesCounts && memberCountOf({ sites }) === MEMBER_COUNT_MAX);
 let dragged: PlacedMember | undefined = $state.raw();
 /** The member that a first click has chosen. Any change of the placement lets it go. */
 let picked: PlacedMember | undefined = $derived((void sites, undefined));
 let target: number | null = $state(null);
+
+/** Entered round trips and the leader's site go by name, so then a site keeps its letter. */
+function move(moved: PlacedMember | undefined, to: number): void {
+  const { roundTrips, guesses, fields } = sizing.said;
+  const keepsNames = [...roundTrips.keys(), ...guesses.keys()].some(isPair) || Boolean(fields.leader);
+  sizing.setSites(withMemberIn(sites, to, { moved, keepsNames }));
+}
+
+function addSite(): void {
+  if (choosesCounts && !picked) sizing.setSites(withMemberIn(sizing.said.sites, sites.length), true);
+  else if (picked || !isFull) move(picked, sites.length);
+}
 
 function dropTarget(site: number) {
   return {
@@ -33,7 +53,7 @@ function dropTarget(site: number) {
     ondragleave: () => (target = null),
     ondrop(event: DragEvent) {
       event.preventDefault();
-      sizing.setSites(withMemberIn(sites, site, dragged));
+      move(dragged, site);
       endDrag();
     },
   };
@@ -45,7 +65,7 @@ function press({ target }: Event, site: number): void {
     const members = placedMembers({ sites }).filter((member) => member.site === site);
     picked = members.find((member) => member.isLearner === isLearner) ?? members[0];
   } else if (picked.site === site) picked = undefined;
-  else sizing.setSites(withMemberIn(sites, site, picked));
+  else move(picked, site);
 }
 
 function pressByKey(event: KeyboardEvent, site: number): void {
@@ -67,13 +87,9 @@ function endDrag(): void {
 </script>
 
 <div class="editor region gap-8 ruled">
-  <div class="hstack spread text-sm">
-    <label class="muted" for={id}>{text.editor.members}</label>
-    <button type="button" class="in-text touch-target" onclick={() => (sizing.dialog = "choose")}>
-      {text.choose.title}
-    </button>
-  </div>
+  <label class="muted text-sm" for={id}>{text.editor.members}</label>
   <PlacementInput {id} field="sites" />
+  <p class="small-label">{text.editor.membersHint}</p>
   <div class="hstack wrap gap-6 can-shrink" class:withdrawn={sizing.edits.refusalIn("sites")?.stands}>
     {#each sites as { name }, site (site)}
       <!-- Firefox drags nothing out of a real button. -->
@@ -110,7 +126,7 @@ function endDrag(): void {
         aria-label={text.editor.addSite}
         aria-disabled={isFull && !picked}
         title={isFull ? text.editor.full : text.editor.addSite}
-        onclick={() => (isFull && !picked) || sizing.setSites(withMemberIn(sites, sites.length, picked))}
+        onclick={addSite}
         {...dropTarget(sites.length)}>
         <Icon name="plus" />
       </button>
@@ -121,7 +137,7 @@ function endDrag(): void {
 <style>
 .editor {
   margin-top: 5px;
-  padding: var(--s-20) 0;
+  padding: var(--s-12) 0;
 }
 .site {
   min-width: var(--hit);

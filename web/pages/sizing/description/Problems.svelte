@@ -9,7 +9,7 @@ let { text }: { text: SizingStrings } = $props();
 const sizing = getSizing();
 const labels: Readonly<Record<string, string>> = $derived(text.fields);
 // A leader whose site has been edited away is simply assumed again.
-const names = $derived(invalidFields(sizing.description.stated).filter((name) => name !== "leader"));
+const names = $derived(invalidFields(sizing.asked.stated).filter((name) => name !== "leader"));
 </script>
 
 {#each names as name (name)}

@@ -2,10 +2,8 @@
 // "How fast is it?": latency by client site, the timeouts, the disk, and the price of more members.
 import { costRows, type SpeedAnswer } from "#core/teaching/sizing/answers/speed.ts";
 import { worstLeaderSite } from "#core/teaching/sizing/model/client_view.ts";
-import { rounded } from "#core/teaching/sizing/model/quantities.ts";
 import AnswerSection from "../AnswerSection.svelte";
 import DistanceChoice from "../description/DistanceChoice.svelte";
-import FieldInput from "../description/FieldInput.svelte";
 import type { SizingStrings } from "../en.ts";
 import FactText from "../FactText.svelte";
 import { getSizing } from "../sizing.svelte.ts";
@@ -16,13 +14,16 @@ let {
   edit,
   guide,
   text,
-}: { answer: SpeedAnswer; edit: (part: "roundTrips" | "disk") => void; guide: string; text: SizingStrings } =
-  $props();
+}: {
+  answer: SpeedAnswer;
+  edit: (part: "roundTrips" | "disk" | "limits") => void;
+  guide: string;
+  text: SizingStrings;
+} = $props();
 const sizing = getSizing();
 const description = $derived(sizing.description);
 const leaders = $derived([...new Set([description.leader, worstLeaderSite(description)])]);
 const link = $derived(leaders.length > 1 ? { href: `${guide}#leader`, text: text.speed.moveBack } : null);
-let showsUptimes = $state(false);
 </script>
 
 <AnswerSection question="fast" {answer} {link} {text}>
@@ -61,21 +62,9 @@ let showsUptimes = $state(false);
         {/each}
       </tbody>
     </table>
-    <div class="vstack gap-6">
-      <FactText fact={answer.facts.members}>
-        <button
-          type="button"
-          class="in-text"
-          aria-expanded={showsUptimes}
-          onclick={() => (showsUptimes = !showsUptimes)}>
-          {text.speed.change}
-        </button>
-      </FactText>
-      {#if showsUptimes}
-        <FieldInput name="up" assumed="{rounded(100 * description.uptime.member, 10)}%" {text} />
-        <FieldInput name="zoneUp" assumed="{rounded(100 * description.uptime.site, 10)}%" {text} />
-      {/if}
-    </div>
+    <FactText fact={answer.facts.members}>
+      <button type="button" class="in-text" onclick={() => edit("limits")}>{text.speed.change}</button>
+    </FactText>
   </div>
 </AnswerSection>
 

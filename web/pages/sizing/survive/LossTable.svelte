@@ -230,7 +230,7 @@ tbody th {
   font-size: var(--t-xs);
 }
 tr {
-  scroll-margin-top: calc(var(--h-questions) + var(--s-8));
+  scroll-margin-top: var(--s-8);
 }
 .opened {
   padding: var(--s-8) 0 var(--s-20);

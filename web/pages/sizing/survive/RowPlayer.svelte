@@ -16,6 +16,7 @@ import type { SizingStrings } from "../en.ts";
 import SizingProcedure from "../SizingProcedure.svelte";
 import OutageStage from "./OutageStage.svelte";
 import Recovery from "./Recovery.svelte";
+import VerifySteps from "./VerifySteps.svelte";
 import Spoken from "#web/kit/Spoken.svelte";
 import { announced } from "#web/kit/announced.ts";
 
@@ -159,6 +160,7 @@ async function openInWatch({ file }: OutageRecording): Promise<void> {
       risk={row.forcedRestart}
       force={() => ([isForced, at] = [true, 0])}
       {text} />{/if}
+  <VerifySteps {description} {row} {text} />
 </div>
 
 <style>

@@ -5,12 +5,12 @@ import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { distanceGuess } from "#core/teaching/sizing/answers/speed.ts";
 import { outageFact, suggestionFor, survivalAnswer } from "#core/teaching/sizing/answers/survival.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
+import { ASSUMED } from "#core/teaching/sizing/model/round_trips.ts";
 import { MediaQuery } from "svelte/reactivity";
 import AnswerSection from "../AnswerSection.svelte";
 import DistanceChoice from "../description/DistanceChoice.svelte";
 import PlacementInput from "../description/PlacementInput.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
-import Dialog from "#web/kit/Dialog.svelte";
 import type { SizingStrings } from "../en.ts";
 import FactText from "../FactText.svelte";
 import { placementError } from "../refusals.ts";
@@ -18,7 +18,6 @@ import { getSizing } from "../sizing.svelte.ts";
 import { firstLine, linesOf } from "./lines.ts";
 import LossTable from "./LossTable.svelte";
 import RowPlayer from "./RowPlayer.svelte";
-import VerifySteps from "./VerifySteps.svelte";
 
 let { text }: { text: SizingStrings } = $props();
 const sizing = getSizing();
@@ -33,26 +32,19 @@ const line = $derived(lines.find(({ key }) => key === sizing.selected) ?? firstL
 const isBeside = $derived(wide.current);
 const suggestion = $derived(suggestionFor(description, text.answers));
 const outage = $derived(outageFact(description, text.answers));
-const notes = $derived(text.answers.tolerance.notes);
 const guess = $derived(distanceGuess(description, text.answers));
 const refusal = $derived(sizing.edits.refusalIn("vs"));
 const error = $derived(refusal?.stands ? placementError(refusal.text) : null);
-let showsAssumptions = $state(false);
 
 function select(key: string): void {
   sizing.selected = !isBeside && sizing.selected === key ? null : key;
 }
 
 function toggleComparison(): void {
-  sizing.isComparing = !sizing.isComparing;
-  if (sizing.isComparing && suggestion) sizing.roundTrips = suggestion.better.stated.roundTrips;
+  if (sizing.isComparing) return sizing.compareWith(null);
+  // The way out of one site is assumed to be the zones of its region.
+  if (suggestion?.better.stated.roundTrips === ASSUMED.zones) sizing.change({ distance: "zones" });
   sizing.compareWith((suggestion?.better.placement ?? placementOf([2, 2, 1])).sites);
-}
-
-function use({ placement, stated }: Description): void {
-  sizing.roundTrips = stated.roundTrips;
-  sizing.setSites(placement.sites);
-  sizing.isComparing = false;
 }
 </script>
 
@@ -62,7 +54,7 @@ function use({ placement, stated }: Description): void {
     type="button"
     class="btn multiline break-anywhere"
     class:withdrawn={sizing.isComparing && error}
-    onclick={() => use(other)}>
+    onclick={() => sizing.use(other)}>
     {text.compare.use(printPlacement(other.placement))}
   </button>
 {/snippet}
@@ -96,21 +88,7 @@ function use({ placement, stated }: Description): void {
             {select}
             opened={isBeside ? null : player}
             {text} />
-          <div class="under vstack gap-8 text-sm muted">
-            <p>
-              {text.table.hint}
-              <button
-                type="button"
-                class="in-text"
-                aria-expanded={showsAssumptions}
-                onclick={() => (showsAssumptions = !showsAssumptions)}>
-                {text.table.assumptions}
-              </button>
-            </p>
-            {#each showsAssumptions ? [notes.latency, notes.writes] : [] as [term, rest] (term)}
-              <p class="sub"><b>{term}</b>{rest}</p>
-            {/each}
-          </div>
+          <p class="under text-sm muted">{text.table.hint}</p>
         </div>
         {#if isBeside}<div class="picture">{@render player()}</div>{/if}
       </div>
@@ -136,23 +114,18 @@ function use({ placement, stated }: Description): void {
     </div>
   </div>
 </AnswerSection>
-{#if sizing.dialog === "verify"}
-  <Dialog title={text.verify.title} close={() => (sizing.dialog = null)} {text}>
-    <VerifySteps {description} row={line.row} {text} />
-  </Dialog>
-{/if}
 
 <style>
 .isBeside {
   display: grid;
-  grid-template-columns: minmax(480px, 5fr) minmax(0, 4fr);
+  grid-template-columns: minmax(460px, 5fr) minmax(0, 4fr);
   align-items: start;
   gap: var(--gutter);
   min-height: 340px;
 }
 .picture {
   position: sticky;
-  top: calc(var(--h-questions) + var(--s-12));
+  top: var(--s-12);
 }
 /* Above the table, so that it stays in place while typing changes the rows. */
 .isComparing {

@@ -1,12 +1,11 @@
 <script lang="ts">
-// The commands that try the selected row, or the whole table, on real processes.
+// The commands that try the selected row on real processes.
 import { serviceText } from "#core/teaching/sizing/answers/survival.ts";
 import type { ClientRow } from "#core/teaching/sizing/model/client_view.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
 import { realCommands } from "#core/teaching/sizing/real_commands.ts";
 import CodeText from "#web/kit/CodeText.svelte";
 import CopyBlock from "#web/kit/CopyBlock.svelte";
-import { hashOf } from "#web/addresses/place.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { panelStrings } from "#web/text/panels.ts";
 import type { SizingStrings } from "../en.ts";
@@ -25,14 +24,9 @@ const expected = $derived(
 );
 </script>
 
-<div>
-  <h3>{text.player.title(row.loss, names)}</h3>
-  <p class="sub mb-8">{words.row(expected)}</p>
+<details class="can-shrink">
+  <summary class="accent-text touch-target">{words.title}</summary>
+  <p class="sub mt-4 mb-8">{words.row(expected)}</p>
   <CopyBlock command={commands.row} text={copy} />
-</div>
-<div>
-  <h3>{words.everyRow}</h3>
-  <p class="sub mb-8">{words.measures}</p>
-  <CopyBlock command={commands.verify} text={copy} />
-</div>
-<p class="text-sm muted"><CodeText text={words.needs} /> <a href={hashOf("setup")}>{words.install}</a></p>
+  <p class="text-sm muted mt-8"><CodeText text={words.needs} /></p>
+</details>

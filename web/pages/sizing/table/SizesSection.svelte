@@ -7,7 +7,13 @@ import FactText from "../FactText.svelte";
 import { getSizing } from "../sizing.svelte.ts";
 import FaultToleranceTable from "./FaultToleranceTable.svelte";
 
-let { onexample, guide, text }: { onexample: () => void; guide: string; text: SizingStrings } = $props();
+interface Props {
+  readonly onexample: () => void;
+  readonly edit: (part: "limits") => void;
+  readonly guide: string;
+  readonly text: SizingStrings;
+}
+let { onexample, edit, guide, text }: Props = $props();
 const sizing = getSizing();
 const page = getPage();
 const { description } = $derived(sizing);
@@ -25,13 +31,16 @@ function show(example: string): void {
     {text.bySize.advice} <a href="{guide}#even">{text.bySize.why}</a>
   </p>{/snippet}
 
-<section aria-labelledby="by-size">
+<section class="card mb-16 not-printed" aria-labelledby="by-size">
   <h2 id="by-size" class="text-xl">{text.bySize.title}</h2>
   {#if !page.phone}{@render advice()}{/if}
   <FaultToleranceTable
     language={page.language}
     {description}
     own={{ size: voterCountOf(description.placement), choose: (sites) => sizing.setSites(sites) }} />
+  <button type="button" class="in-text touch-target mb-8" onclick={() => edit("limits")}>
+    {text.bySize.uptimes}
+  </button>
   {#if page.phone}{@render advice()}{/if}
   <div class="hstack wrap gap-8 mt-12">
     <div class="words"><FactText fact={text.bySize.sites} /></div>
@@ -42,16 +51,12 @@ function show(example: string): void {
 </section>
 
 <style>
-section {
-  padding: var(--s-20) 0 var(--s-24);
-  border-bottom: 1px solid var(--line);
-}
 .words {
   flex: 1 1 24em;
 }
 @media (max-width: 799.9px) {
   section {
-    padding-top: var(--s-12);
+    padding: var(--s-8);
   }
 }
 </style>

@@ -1,0 +1,162 @@
+// The sheet on the page, and the way from it to the files.
+
+import assert from "node:assert/strict";
+import { pageTest } from "../support/in_process.ts";
+import { expect } from "../support/shown.ts";
+import { headline, open, placementField, press, sheet, STRETCHED } from "./page_steps.ts";
+
+const STILL = { opens: "blank", reducedMotion: "reduce" } as const;
+const FIVE = "Run five members: 2 in dc1, 2 in dc2, 1 in cloud.";
+const output = (page) => page.getByRole("region", { name: "Files" });
+const machines = async (page) =>
+  (await page.locator("tr[data-machine]").evaluateAll((all) =>
+    all.map((row) => row.getAttribute("data-machine"))
+  )).join(" ");
+
+async function setUp(page, address: string): Promise<void> {
+  await open(page, address, { folds: [] });
+  await page.getByRole("link", { name: "Set it up" }).click();
+  await output(page).waitFor();
+}
+
+async function productionFile(page, path: string): Promise<string> {
+  await press(page, "For production");
+  await page.getByLabel("File", { exact: true }).selectOption(path);
+  return await page.locator(`pre[data-file="${path}"]`).innerText();
+}
+
+pageTest(
+  "an engineer names the sites, gets a placement, looks at the smaller one and goes back",
+  STILL,
+  async ({ page, url }) => {
+    await open(page, `${url}#/lab`, { folds: [] });
+
+    await placementField(page).fill("dc1, dc2, cloud");
+    for (const [name, ms] of Object.entries({ "dc1–dc2": "3", "dc1–cloud": "25", "dc2–cloud": "25" })) {
+      await page.getByRole("textbox", { name }).fill(ms);
+    }
+    await page.getByRole("radio", { name: "a member", exact: true }).click();
+    await expect(headline(page)).toHaveText("Run three members in dc1.");
+    await page.getByRole("radio", { name: "a site", exact: true }).click();
+    await expect(headline(page)).toHaveText(FIVE);
+    await page.getByRole("link", { name: "Show the sheet for dc1=1,dc2=1,cloud=1" }).click();
+    await expect(sheet(page).locator("tbody tr").nth(1)).toContainText("4–26");
+    await page.goBack();
+
+    await expect(headline(page)).toHaveText(FIVE);
+    await expect(placementField(page)).toHaveValue("dc1, dc2, cloud");
+  },
+);
+
+pageTest(
+  "a beginner sees the table first, and it stays through a change of uptime and a reload",
+  STILL,
+  async ({ page, url }) => {
+    await open(page, `${url}#/lab`, { folds: [] });
+    await press(page, "4 members");
+    await expect(sheet(page)).toContainText("Three members would tolerate as many failures");
+
+    await press(page, "Change the uptime of members and sites");
+    await page.getByLabel("Uptime of a member").fill("99.9");
+    await page.waitForURL(/up=99\.9/);
+    await open(page, page.url(), { folds: [] });
+
+    await expect(page.locator("[data-tolerance]")).toContainText("99.9% uptime");
+  },
+);
+
+pageTest(
+  "an old link with a list of names still shows one member in each site",
+  STILL,
+  async ({ page, url }) => {
+    await open(page, `${url}#/lab?sites=room1,room2,room3`, { folds: [] });
+
+    await expect(headline(page)).toHaveText("Three members: 1 in room1, 1 in room2, 1 in room3.");
+  },
+);
+
+pageTest(
+  "the files have the sheet's flags, endpoints and alert, also for a renamed far machine",
+  STILL,
+  async ({ page, url }) => {
+    await open(page, url + STRETCHED, { folds: [] });
+    const flags = await sheet(page).locator("[data-flags] pre").innerText();
+    const alert = await sheet(page).locator("[data-risk] pre").innerText();
+    await page.getByRole("link", { name: "Set it up" }).click();
+
+    for (const flag of flags.trim().split(/\s+/)) {
+      await expect(output(page)).toContainText(
+        flag.replace("=", " "),
+      );
+    }
+    assert.ok(
+      (await productionFile(page, "monitoring/etcd.rules.yml")).includes(`expr: ${alert.trim()}`),
+      alert,
+    );
+    await page.getByLabel("Name, machine 5").fill("witness");
+    await expect(output(page)).toContainText('instance=~"witness(:.*)?"');
+    await press(page, "Kubernetes");
+    await expect(output(page)).toContainText(/--etcd-servers=(https:\/\/10\.0\.[12]\.1[01]:2379,?){4}\s/);
+  },
+);
+
+pageTest(
+  "the size buttons keep the best spread, the typed machines and the round trips",
+  STILL,
+  async ({ page, url }) => {
+    await setUp(page, `${url}#/lab?sites=cloud=1,dc1=1,dc2=1&rtt=dc1-dc2=3,dc1-cloud=25,dc2-cloud=25`);
+    await page.getByLabel("Peer URL, machine 3").fill("http://10.0.2.11:2380");
+
+    await press(page, /^5 members/);
+    assert.equal(await machines(page), "etcd-cloud-1 etcd-dc1-1 etcd-dc1-2 etcd-dc2-1 etcd-dc2-2");
+    await expect(page.getByLabel("Peer URL, machine 3")).toHaveValue("http://10.0.2.12:2380");
+    await press(page, /^1 member/);
+    await press(page, /^3 members/);
+
+    assert.equal(await machines(page), "etcd-cloud-1 etcd-dc1-1 etcd-dc2-1");
+    await expect(page.getByLabel("Peer URL, machine 3")).toHaveValue("http://10.0.2.11:2380");
+    await page.getByText("Far from the others: etcd-cloud-1.").waitFor();
+  },
+);
+
+pageTest(
+  "a load that does not fit is said on the setup page too, and one that fits is not",
+  STILL,
+  async ({ page, url }) => {
+    await setUp(page, url + STRETCHED);
+    await expect(page.locator("[data-overload]")).toHaveCount(0);
+
+    await setUp(page, `${url}#/lab?sites=1+1+1&keys=10m`);
+
+    await expect(page.locator("[data-overload]")).toContainText(/does not fit.*13 GiB/);
+  },
+);
+
+pageTest(
+  "production begins with TLS, also after a reload, until a visitor or a link chooses plain HTTP",
+  STILL,
+  async ({ page, url }) => {
+    const listened = async () =>
+      /LISTEN_PEER_URLS=(\w+)/.exec(await productionFile(page, "machines/etcd0/etc/etcd/etcd.env"))[1];
+    const reopen = async (address: string) => {
+      await page.goto("about:blank");
+      await page.goto(address);
+    };
+    await page.goto(`${url}#/setup/machines`);
+    await page.getByLabel("Peer URL, machine 1").fill("http://10.9.9.9:2380");
+    await page.waitForURL(/10\.9\.9\.9/);
+    await reopen(page.url());
+
+    assert.equal(await listened(), "https");
+    assert.match(await productionFile(page, "README.md"), /\.\/certificates\.sh/);
+    await press(page, "Commands");
+    await expect(output(page)).not.toContainText("https");
+
+    await press(page, "For production");
+    await press(page, "plain HTTP");
+    await page.waitForURL((at) => !at.hash.includes("production="));
+    await reopen(page.url());
+    assert.equal(await listened(), "http");
+    await page.getByText("Anyone who can reach these ports has full access.").waitFor();
+  },
+);

@@ -1,0 +1,62 @@
+// Lays out the sheet for a terminal.
+
+import stringWidth from "string-width";
+import { noticesFor } from "#core/teaching/sizing/answers/notices.ts";
+import { sheetOf } from "#core/teaching/sizing/answers/sheet.ts";
+import type { SheetText } from "#core/teaching/sizing/answers/sheet_en.ts";
+import { sheetAsText } from "#core/teaching/sizing/answers/sheet_text.ts";
+import { refusalOf } from "#core/teaching/sizing/answers/shortfall.ts";
+import type { SizingResult } from "#core/teaching/sizing/model/result.ts";
+import { tableLines } from "../cli/columns.ts";
+import type { Paint } from "../cli/paint.ts";
+import { descriptionReport, wrapped } from "./report.ts";
+
+/** Many shells have a prompt of two lines. */
+const PROMPT_ROWS = 2;
+
+interface Style {
+  readonly text: SheetText;
+  readonly paint: Paint;
+  readonly columns: number;
+  readonly rows: number;
+  readonly hasDetails: boolean;
+}
+
+export function resultReport(
+  result: SizingResult,
+  { text, paint, columns, rows, hasDetails }: Style,
+): string {
+  const paragraph = (words: string) => wrapped(words, columns);
+  const heading = (words: string) => paint.strong(paragraph(words));
+  if (result.kind === "impossible") {
+    const refusal = refusalOf(result, text);
+    const notices = noticesFor(result.asked, text.answers);
+    return [heading(refusal.title), ...[refusal.text, ...notices].map(paragraph)].join("\n");
+  }
+  const sheet = sheetOf(result, text);
+  const code = (lines: string) => lines.replace(/^/gm, "  ");
+  const report = [
+    sheetAsText(sheet, text, { paragraph, heading, code, table: (cells) => tableText(cells, paint) }),
+    hasDetails
+      ? descriptionReport(result.description, text.answers, paint)
+      : paint.faint(paragraph(text.answers.moreDetails)),
+  ].join("\n\n");
+  const rowCounts = report.split("\n").map((line) => Math.ceil(stringWidth(line) / columns) || 1);
+  if (rowCounts.reduce((sum, count) => sum + count) + PROMPT_ROWS <= rows) return report;
+  // The answer has scrolled off the terminal, so it is repeated with the notices on how the placement was read.
+  const notices = noticesFor(result.asked, text.answers, "survive");
+  const lines = [sheet.lead, ...sheet.missed ? [sheet.missed] : [], ...notices].map(paragraph);
+  return [report, "", heading(sheet.headline), ...lines].join("\n");
+}
+
+/** "all writes stop" spans the columns, so it must not widen the first of them. */
+function tableText(rows: readonly (readonly string[])[], paint: Paint): string {
+  const columnCount = rows[0]!.length;
+  const stops = (row: readonly string[]) => row.length < columnCount;
+  const figures = tableLines(
+    rows.map((row) => stops(row) ? new Array<string>(columnCount - 1).fill("") : row.slice(1)),
+  );
+  const lines = tableLines(rows.map((row, at) => [row[0]!, stops(row) ? row[1]! : figures[at]!]));
+  return lines.map((line, at) => at === 0 ? paint.faint(line) : stops(rows[at]!) ? paint.strong(line) : line)
+    .join("\n");
+}
