@@ -76,7 +76,7 @@ Deno.test("the files of a chosen machine stay while its name is typed, and its I
   setup.useHost("db", "fd00::9");
 
   assert.equal(setup.machine, "db");
-  assert.equal(setup.form.machines[1]!.peerUrl, "http://[fd00::9]:2380");
+  assert.equal(setup.typed.machines[1]!.peerUrl, "http://[fd00::9]:2380");
 });
 
 // Outside a component, a rune is the value that it holds.

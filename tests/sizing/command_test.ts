@@ -33,7 +33,7 @@ Deno.test("--json has a row for each loss, with latencies by site name", () => {
 Deno.test("the text states the round trips that it assumes, and the footnote on etcd's forced restart", () => {
   const text = printed("2 2");
 
-  assert.match(text, /^2\+2 .* 3 of 4\nRound trips +A-B=2,local=0\.5 ms \(assumed\)\n/);
+  assert.match(text, /\n── 2\+2 .* 3 of 4\nRound trips +A-B=2,local=0\.5 ms \(assumed\)\n/);
   assert.match(text, /\nSite A +STOP +if not repaired: a copy survives\*\n/);
   assert.match(text, /drops\sentries\sbeyond\sits\scommit\sindex/);
   assert.match(printed("2＋2 --lang zh"), /\n站点 A +停止 +如果无法修复：仍有副本\*\n/);
@@ -86,7 +86,7 @@ Deno.test("unusual input gets a plausible answer, or a notice", () => {
   for (
     const [line, expected] of Object.entries({
       "5 --rtt 200ms": /a write takes 201 ms.*--election-timeout=2000/,
-      "5 nodes 3 zones --rtt zones": /^2\+2\+1 .*3 ms in A, 5 ms in B and 5 ms in C/,
+      "5 nodes 3 zones --rtt zones": /── 2\+2\+1 .*3 ms in A, 5 ms in B and 5 ms in C/,
       "3": /1\+1\+1 would survive.*zones of one region/,
       "us-east-1a=2,us-east-1b=2,us-east-1c=1": /set the round trips to “zones”/,
       "3 --keys 100 --value-bytes 100KB --writes 1/h": /120 MiB to 310 MiB.*first 30 days.*2 cores and 8 GiB/,
@@ -114,23 +114,22 @@ const onTerminal = (line: string, env: Record<string, string> = { LANG: "C" }) =
     { columns: 80, rows: 200 },
   );
 
-Deno.test("a terminal gets the answers in 40 rows of 80 columns, and the rest with --details", () => {
-  for (const line of ["3+2", "3+2 --lang zh", "2+2+1", "fra=3,ams=2"]) {
+Deno.test("a terminal gets the sheet in 40 rows of 80 columns, and the rest with --details", () => {
+  for (const line of ["3+2", "3+2 --lang zh", "2+2+1", "--choose a,b,c --rtt 2"]) {
     const rows = onTerminal(line).split("\n");
 
     assert.ok(rows.length < 40, `${line}: ${rows.length} rows`);
-    assert.deepEqual(rows.filter((row) => stringWidth(row) > 80), []);
-    assert.equal(rows.filter((row) => row.startsWith("──")).length, 3);
+    assert.deepEqual(rows.filter((row) => stringWidth(row) > 80 && !/endpoints|--verify/.test(row)), []);
     assert.match(rows.at(-1)!, /--details/);
     assert.equal(onTerminal(`${line} --details`), printed(line));
   }
-  assert.match(onTerminal("fra=3,ams=2"), /separate regions[^]*Site fra +STOP/);
+  assert.match(onTerminal("fra=3,ams=2"), /separate regions[^]*Site fra +all writes stop/);
 });
 
 Deno.test("the verdict is in view when the command ends, and is repeated only if it would not be", () => {
   const lines = ["3", "3+2", "2+2+1", "1+1+1+1+1", "2,1L+2+2+1+1", "3 5", "2+2+1 --details", "3+2 --lang zh"];
   for (const line of lines) {
-    const verdict = printed(line).split("\n── ")[1]!.split("\n")[1]!.slice(0, 12);
+    const verdict = printed(line).split("\n")[0]!.slice(0, 16);
     for (const [columns, rows] of [[80, 24], [50, 24], [80, 10], [120, 30], [100, 500], [0, 0]] as const) {
       const output = sizing(parseCommand(SIZING, line.split(" ")), paintFor(true), { columns, rows });
 
@@ -151,15 +150,18 @@ Deno.test("the verdict is in view when the command ends, and is repeated only if
 Deno.test("a repeated verdict keeps its placement, and the notice on how that was read", () => {
   const output = sizing(parseCommand(SIZING, ["3", "5"]), paintFor(false), { columns: 80, rows: 24 });
 
-  assert.match(output, /── 3\+5 +Quorum 5 of 8\nThis is read as 3\+5[^─]*\nSurvives[^\n]*$/);
+  assert.match(
+    output,
+    /\n\nEight members: 3 in A, 5 in B\.\nSurvives[^─]*\nThis is read as 3\+5[^\n]*\n[^\n]*$/,
+  );
 });
 
 Deno.test("a terminal follows the locale, unless --lang or --json is given", () => {
   const LANG = "zh_CN.UTF-8";
 
   assert.match(onTerminal("3", { LANG, LC_ALL: "" }), /法定人数/);
-  assert.match(onTerminal("3", { LANG, LC_ALL: "C" }), /Quorum/);
-  assert.match(onTerminal("3 --lang en-GB", { LANG }), /Quorum/);
+  assert.match(onTerminal("3", { LANG, LC_ALL: "C" }), /quorum/);
+  assert.match(onTerminal("3 --lang en-GB", { LANG }), /quorum/);
   assert.equal(onTerminal("3 --json", { LANG }), printed("3 --json"));
   assert.equal(printed("3 --lang zh-CN"), printed("3 --lang zh"));
 });

@@ -17,10 +17,10 @@ kubernetes    100      3.4    59MiB   120MiB     2GiB   180MiB   1.6GiB   770MiB
 kubernetes    100      3.5    59MiB   120MiB     2GiB   180MiB   1.6GiB   770MiB     7GiB     4/16
 kubernetes    100      3.6    59MiB   120MiB     2GiB   120MiB   1.1GiB   770MiB     7GiB     4/16
 kubernetes    100      3.7    59MiB   120MiB     2GiB   120MiB   1.1GiB   770MiB     7GiB     4/16
-kubernetes   2000      3.4   1.1GiB   2.2GiB     5GiB   1.3GiB   6.9GiB   7.1GiB    17GiB    16/64
-kubernetes   2000      3.5   1.1GiB   2.2GiB     5GiB   1.3GiB   6.9GiB   7.1GiB    17GiB    16/64
-kubernetes   2000      3.6   1.1GiB   2.2GiB     5GiB   1.2GiB   6.4GiB   7.1GiB    17GiB    16/64
-kubernetes   2000      3.7   1.1GiB   2.2GiB     5GiB   1.2GiB   6.4GiB   7.1GiB    17GiB    16/64
+kubernetes   2000      3.4   1.1GiB   2.2GiB     8GiB   1.3GiB   6.9GiB   7.1GiB    26GiB    16/64
+kubernetes   2000      3.5   1.1GiB   2.2GiB     8GiB   1.3GiB   6.9GiB   7.1GiB    26GiB    16/64
+kubernetes   2000      3.6   1.1GiB   2.2GiB     8GiB   1.2GiB   6.4GiB   7.1GiB    26GiB    16/64
+kubernetes   2000      3.7   1.1GiB   2.2GiB     8GiB   1.2GiB   6.4GiB   7.1GiB    26GiB    16/64
 patroni         1      3.4    31KiB     1MiB     2GiB    35MiB   110MiB   460MiB     7GiB      2/8
 patroni         1      3.5    31KiB     1MiB     2GiB    35MiB   110MiB   460MiB     7GiB      2/8
 patroni         1      3.6    31KiB     1MiB     2GiB    32MiB   100MiB   460MiB     7GiB      2/8

@@ -21,7 +21,7 @@ Deno.test("two data centres and a cloud region get 2+2+1, for the price of a nea
   assert.match(sheet, /^Run five members: 2 in dc1, 2 in dc2, 1 in cloud\.\n/);
   assert.match(
     sheet,
-    /Why not three\?\nWith 1\+1\+1, a near follower’s restart would slow writes from 4 to 26 ms/,
+    /Why not three\? With 1\+1\+1, a near follower’s restart would slow writes from 4 to 26 ms/,
   );
   assert.match(sheet, /\nOne follower +4 +7\nThe leader +4–51 +4–51 +0\.9–3\.1 s\n/);
   assert.match(sheet, /The 3 GiB quota is at least twice the estimated peak of 1\.5 GiB/);
@@ -137,7 +137,7 @@ Deno.test("a field tells names from counts, and a text with a hidden total or pr
     "two sites of two members",
     "2 zones have 3 nodes",
     "4 nodes, 2 and 2",
-    "3台，2台和1台",
+    "4个节点，2，2",
   ];
 
   assert.deepEqual([...names, ...others].filter(namesOnlySites), names);

@@ -59,7 +59,7 @@ const MEMBER = {
  */
 const OWN_COMMANDS = {
   sizing: {
-    about: "show what a cluster survives, how fast it is, and whether the data fits",
+    about: "choose or check a placement: what it survives, its flags and its main risk",
     section: "use",
     entry: "workers/tools/sizing/main.ts",
     runsMembers: (args) => args.includes("--verify"),

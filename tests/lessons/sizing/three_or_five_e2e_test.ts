@@ -43,6 +43,7 @@ for (const [language, words] of Object.entries(ROUTE)) {
       const faults = await completeLesson(page, lesson, {
         site,
         onScreen: async ({ step, phase, action }) => {
+          for (const fold of ["survive", "fast"]) await page.locator(`[data-fold=${fold}]`).tap();
           assert.doesNotMatch((await texts("main"))[0]!, words.site);
           if (phase === "revealed") taught[step] = await texts("[data-sizes] .current td");
           if (action?.goal === "heavy") taught["copies"] = await texts("[data-copies]");
@@ -61,7 +62,7 @@ for (const [language, words] of Object.entries(ROUTE)) {
       const [ceiling] = /\d+,000/.exec((await texts("[data-details]"))[0]!)!;
 
       await page.getByRole("link", { name: words.five }).tap();
-      await page.locator("[data-loss=none]").waitFor();
+      await page.locator("[data-sheet]").waitFor();
 
       for (
         const shown of [
@@ -77,7 +78,7 @@ for (const [language, words] of Object.entries(ROUTE)) {
       const sizes = await texts("[data-answer=fast] tbody td");
       assert.deepEqual([sizes[2], sizes[3], sizes[5]], [three, latency, five]);
       assert.ok((await texts("[data-answer=fast]"))[0]!.includes(ceiling));
-      await page.locator("footer button").tap();
+      await page.locator(".bar > button").tap();
       await assertShown(async () => (await texts("[data-downtime]")).join(), closing.join());
     },
   );

@@ -54,6 +54,7 @@ for (const { how, language, text, screen, press } of READERS) {
     await page.getByText("etcdctl move-leader").waitFor();
     assert.deepEqual(await violationsOf(page, "#app"), []);
     await press(page.getByRole("link", { name: text.sizing }));
+    await page.locator("[data-fold=survive]").click();
     await page.locator("[data-loss=none]").getByText(/^33/).waitFor();
     await page.goto(`${url}?lang=${language}#/learn`);
     await page.getByText(text.solved(3, 3)).waitFor();

@@ -46,7 +46,7 @@ const SOURCES: readonly Source[] = [{
     const learnerOnly = disaster === "only the learner survives";
     const loss = title.includes("Replace") ? "member" : learnerOnly ? "site:A" : "two-members";
     await page.goto("about:blank");
-    await page.goto(`${url}#/lab?sites=3+1L&release=${release}`);
+    await page.goto(`${url}#/lab/survive?sites=3+1L&release=${release}`);
     await page.locator(`[data-loss="${loss}"]`).click();
     if (title.includes("Lost quorum")) await page.getByRole("button", { name: "Show the steps" }).click();
     return await procedureOnPage(page, title);

@@ -125,6 +125,7 @@ const JOURNEYS: Readonly<Record<string, (visitor: Visitor) => Promise<void>>> = 
   async "the fault tolerance table follows a placement, and plays a row"(visitor) {
     await visitor.go("#/lab");
     await visitor.type(".editor input", "2+2+1");
+    await visitor.click("[data-fold=survive]");
     await visitor.click('[data-table] [data-loss="site:C"]');
     await visitor.see("[data-outcome=continue]", "Zone C fails");
   },

@@ -34,7 +34,7 @@ browserTest(
   "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/lab`);
-    await page.locator("[data-answer=survive]").waitFor();
+    await page.locator("[data-sheet]").waitFor();
     const typed = Promise.withResolvers<void>();
     await page.route("**/assets/*.js", (route) => typed.promise.then(() => route.continue()));
 

@@ -34,13 +34,15 @@ export function resultReport(
     return [heading(refusal.title), ...[refusal.text, ...notices].map(paragraph)].join("\n");
   }
   const sheet = sheetOf(result, text);
-  const code = (lines: string) => lines.replace(/^/gm, "  ");
+  // Flags share lines, so that the sheet fits a terminal of 40 rows. A command stays on one line, for pasting.
+  const code = (lines: string) =>
+    (lines.includes("\n") ? wrapped(lines.replaceAll("\n", " "), columns - 2) : lines).replace(/^/gm, "  ");
   const report = [
     sheetAsText(sheet, text, { paragraph, heading, code, table: (cells) => tableText(cells, paint) }),
     hasDetails
       ? descriptionReport(result.description, text.answers, paint)
       : paint.faint(paragraph(text.answers.moreDetails)),
-  ].join("\n\n");
+  ].join(hasDetails ? "\n\n" : "\n");
   const rowCounts = report.split("\n").map((line) => Math.ceil(stringWidth(line) / columns) || 1);
   if (rowCounts.reduce((sum, count) => sum + count) + PROMPT_ROWS <= rows) return report;
   // The answer has scrolled off the terminal, so it is repeated with the notices on how the placement was read.

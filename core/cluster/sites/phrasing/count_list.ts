@@ -48,8 +48,8 @@ export function checkNoTotal(groups: readonly Group[], words: readonly Word[]): 
     others.every(({ separator }) => signs.includes(separator?.text ?? ""));
   const rest = others.reduce((sum, group) => sum + membersOf(group).voters, 0);
   const isCalledTotal = words.some((word) => is(word, "filler", "cluster")) && !areJoinedBy("+", "-", "/");
-  const isCounted = !isBare(first.amounts[0]!) && membersOf(first).learners === 0;
-  const addsUp = isCounted && others.length > 1 && rest === membersOf(first).voters && !areJoinedBy("+");
+  const standsOut = !isBare(first.amounts[0]!) && others.every(({ amounts }) => isBare(amounts[0]!));
+  const addsUp = standsOut && others.length > 1 && rest === membersOf(first).voters && !areJoinedBy("+");
   if ((isCalledTotal || addsUp) && rest > 0) throw disagreement(first, others[0]!);
 }
 

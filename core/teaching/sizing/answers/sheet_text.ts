@@ -26,9 +26,9 @@ export function sheetAsText(sheet: Sheet, text: SheetText, layout: TextLayout): 
   );
   const blocks = [
     [heading(headline), ...[lead, missed, ...notices].map((line) => line && paragraph(line))],
-    whyNot ? [heading(whyNot.title), paragraph(whyNot.text)] : [],
+    whyNot ? [paragraph(text.answers.sentences([whyNot.title, whyNot.text]))] : [],
     [table([[text.answers.tolerance.loss, ...columnHeads(sheet, text), text.sheet.pause], ...rows])],
-    [...section(sheet.flags), machines && paragraph(machines)],
+    section({ ...sheet.flags, text: text.answers.sentences([sheet.flags.text, machines ?? false]) }),
     section(sheet.endpoints),
     section(sheet.risk),
     section(sheet.proof),

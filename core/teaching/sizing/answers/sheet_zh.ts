@@ -7,7 +7,7 @@ import { spelledCount } from "./zh.ts";
 
 function membersIn({ name, voters, learners }: Site): string {
   const parts = [voters > 0 && `${voters} 个`, learners > 0 && `${learners} 个学习者`].filter(Boolean);
-  return `${name} ${parts.join("加 ")}`;
+  return `${name} 放 ${parts.join("加 ")}`;
 }
 
 export const SHEET_ZH: SheetStrings = {
