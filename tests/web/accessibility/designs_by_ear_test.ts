@@ -61,7 +61,7 @@ pageTest("two clicks move a member in Sizing, which says the result", "blank", a
   await page.getByRole("button", { name: "Move a member from C" }).click();
   await page.getByRole("button", { name: "Move it to A" }).click();
 
-  await assertShown(heard, /two and one per.*but not (site|zone) A/);
+  await assertShown(heard, /2 in A, 1 in B.*but not (site|zone) A/);
 });
 
 pageTest("Sizing says that a fourth member survives no more than three", "blank", async ({ page, url }) => {
@@ -70,7 +70,7 @@ pageTest("Sizing says that a fourth member survives no more than three", "blank"
 
   await press(page, /^Add a (site|zone)/);
 
-  await assertShown(heard, /^Four members: one in each of four \w+\. Survives losing any one member/);
+  await assertShown(heard, /^Four members: 1 in A, 1 in B, 1 in C, 1 in D\. Survives losing any one member/);
 });
 
 pageTest("a split says what each side can do, and then that it is solved", "blank", async ({ page, url }) => {

@@ -144,7 +144,7 @@ export class Setup {
 
   /** Applies a warning's correction: the machine's own address in place of localhost. */
   useHost(name: string, host: string): void {
-    const place = this.form.machines.findIndex((machine) => machine.name === name);
+    const place = this.typed.machines.findIndex((machine) => machine.name === name);
     const machine = this.form.machines[place];
     if (machine === undefined) return;
     const written = host.includes(":") ? `[${host}]` : host;

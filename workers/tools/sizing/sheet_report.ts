@@ -34,9 +34,8 @@ export function resultReport(
     return [heading(refusal.title), ...[refusal.text, ...notices].map(paragraph)].join("\n");
   }
   const sheet = sheetOf(result, text);
-  // Flags share lines, so that the sheet fits a terminal of 40 rows. A command stays on one line, for pasting.
-  const code = (lines: string) =>
-    (lines.includes("\n") ? wrapped(lines.replaceAll("\n", " "), columns - 2) : lines).replace(/^/gm, "  ");
+  // Two flags share a line, so that the sheet fits a terminal of 40 rows.
+  const code = (lines: string) => lines.replace(/^(.*)\n(.*)$/gm, "$1 $2").replace(/^/gm, "  ");
   const report = [
     sheetAsText(sheet, text, { paragraph, heading, code, table: (cells) => tableText(cells, paint) }),
     hasDetails
