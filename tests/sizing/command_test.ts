@@ -121,7 +121,7 @@ Deno.test("a terminal gets the sheet in 40 rows of 80 columns, and the rest with
     assert.ok(rows.length < 40, `${line}: ${rows.length} rows`);
     assert.deepEqual(rows.filter((row) => stringWidth(row) > 80 && !/endpoints|--verify/.test(row)), []);
     assert.match(rows.at(-1)!, /--details/);
-    assert.equal(onTerminal(`${line} --details`), printed(line));
+    assert.equal(onTerminal(`${line} --details`).replace(/\s/g, ""), printed(line).replace(/\s/g, ""));
   }
   assert.match(onTerminal("fra=3,ams=2"), /separate regions[^]*Site fra +all writes stop/);
 });

@@ -115,7 +115,7 @@ pageTest(
 
     assert.equal(await machines(page), "etcd-cloud-1 etcd-dc1-1 etcd-dc2-1");
     await expect(page.getByLabel("Peer URL, machine 3")).toHaveValue("http://10.0.2.11:2380");
-    await page.getByText("Far from the others: etcd-cloud-1.").waitFor();
+    await page.getByText("far from the others: etcd-cloud-1.").waitFor();
   },
 );
 
@@ -158,5 +158,20 @@ pageTest(
     await reopen(page.url());
     assert.equal(await listened(), "http");
     await page.getByText("Anyone who can reach these ports has full access.").waitFor();
+  },
+);
+
+pageTest(
+  "machines that are renamed between two changes of size are all kept",
+  STILL,
+  async ({ page, url }) => {
+    await page.goto(`${url}#/setup?sites=1+1+1`);
+    await press(page, /^5 members/);
+    assert.equal(await machines(page), "etcd-a-1 etcd-a-2 etcd-b-1 etcd-b-2 etcd-c-1");
+
+    await page.getByLabel("Name, machine 3").fill("db");
+    await press(page, /^6 members/);
+
+    assert.equal(await machines(page), "etcd-a-1 etcd-a-2 db etcd-b-2 etcd-c-1 etcd-c-2");
   },
 );

@@ -35,6 +35,7 @@ Deno.test("released links show the round trips that they always have", () => {
       "sites=1+1+1+1&rtt=1-2-3-4": "A-B=1,A-C=2,A-D=4,B-C=3,B-D=30,C-D=30,local=0.5",
       "sites=fra=2,ams=2&rtt=ams-fra=9": "fra-ams=9,local=0.5",
       "sites=1+1+1": "A-B=2,A-C=30,B-C=30,local=0.5",
+      "choose=A,B,C&rtt=7": "A-B=7,A-C=7,B-C=7,local=0.5",
       "rtt=7": "A-B=7,local=0.5",
       "size=5&rtt=soon": "local=0.5",
     })

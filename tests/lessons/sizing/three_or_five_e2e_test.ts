@@ -43,7 +43,6 @@ for (const [language, words] of Object.entries(ROUTE)) {
       const faults = await completeLesson(page, lesson, {
         site,
         onScreen: async ({ step, phase, action }) => {
-          for (const fold of ["survive", "fast"]) await page.locator(`[data-fold=${fold}]`).tap();
           assert.doesNotMatch((await texts("main"))[0]!, words.site);
           if (phase === "revealed") taught[step] = await texts("[data-sizes] .current td");
           if (action?.goal === "heavy") taught["copies"] = await texts("[data-copies]");
@@ -73,6 +72,7 @@ for (const [language, words] of Object.entries(ROUTE)) {
         const { y, height } = (await shown.boundingBox())!;
         assert.ok(y >= 0 && y + height <= SCREENS.phone.viewport.height, `${shown}`);
       }
+      for (const fold of ["survive", "fast"]) await page.locator(`[data-fold=${fold}]`).tap();
       assert.doesNotMatch((await texts("main"))[0]!, words.site);
       assert.equal((await texts("[data-loss=none] td"))[0]!.trim(), latency);
       const sizes = await texts("[data-answer=fast] tbody td");

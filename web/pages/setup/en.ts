@@ -46,9 +46,9 @@ export const setupEn = {
   votersOnly: "These files start the voters. A learner can only join a running cluster.",
   load: { full: "Your load does not fit this cluster.", tight: "Your load barely fits this cluster." },
   far: (names: readonly string[]) =>
-    `Far from the others: ${
+    `By your description in Sizing, far from the others: ${
       names.join(", ")
-    }. The clients’ endpoints leave that out, and an alert fires when the leader is there.`,
+    }. The clients’ endpoints leave far members out, and an alert fires when one leads.`,
   addLearner: "How to add a member",
   settings: {
     title: "Settings",

@@ -102,7 +102,7 @@ export class Setup {
 
   /** @param size 1 to 9. */
   resize(size: number): void {
-    this.#spread ??= new Spread(this.description);
+    if (!this.#spread?.describes(this.description)) this.#spread = new Spread(this.description);
     const { machines, description } = this.#spread.resize(this.typed, this.description, size);
     // A machine that returns may be from before the last change of scheme.
     const returning = encrypted({ ...this.typed, machines }, isEncrypted(this.typed)).machines;

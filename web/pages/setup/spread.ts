@@ -1,6 +1,7 @@
 // Changes the number of machines, and keeps them spread over their sites as well as that number allows.
 
 import { voterCountOf } from "#core/cluster/sites/placement.ts";
+import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import type { SetupForm, SetupMachine } from "#core/etcd/setup/mod.ts";
 import { votingSitesOf } from "#core/teaching/sizing/model/deployment.ts";
 import { describe, type Description, statedFor } from "#core/teaching/sizing/model/description.ts";
@@ -14,9 +15,16 @@ export class Spread {
   readonly #first: Description;
   /** By the site's name, every machine that it has had, so that going from five to three and back loses nothing. */
   readonly #machines = new Map<string, SetupMachine[]>();
+  #lastPlacement: string;
 
   constructor(first: Description) {
     this.#first = first;
+    this.#lastPlacement = printPlacement(first.placement);
+  }
+
+  /** False once renaming the machines has given them other sites. */
+  describes(now: Description): boolean {
+    return printPlacement(now.placement) === this.#lastPlacement;
   }
 
   /** @param now describes `form`. */
@@ -31,6 +39,7 @@ export class Spread {
       this.#machines.set(name, [...machines, ...this.#machines.get(name)?.slice(machines.length) ?? []]);
     }
     const sites = this.#sitesFor(size);
+    this.#lastPlacement = printPlacement({ sites });
     const machines = sites.flatMap(({ name, voters }) => {
       const own = this.#machines.get(name)!;
       while (own.length < voters) own.push(nextMachine([...this.#machines.values()].flat(), own.at(-1)));

@@ -38,7 +38,9 @@ export const setupZh: SetupStrings = {
   votersOnly: "这些文件只启动投票成员。学习者要等集群运行后才能加入。",
   load: { full: "这个集群装不下你的负载。", tight: "这个集群只能勉强装下你的负载。" },
   far: (names) =>
-    `${names.join("、")} 离其他成员很远：客户端的端点不含远端成员，领导者落到那里时会触发告警。`,
+    `按你在“集群规模”里的描述，${
+      names.join("、")
+    } 离其他成员很远：客户端的端点不含远端成员，领导者落到那里时会触发告警。`,
   addLearner: "怎样添加成员",
   settings: {
     title: "参数",

@@ -130,7 +130,12 @@ function roundTripsIn(
   if (distance && query.get("assumed")?.includes("rtt") && !query.has("local")) {
     return { entered: ASSUMED[distance], assumed: new Map() };
   }
-  const stated = new Map(listedRoundTrips(query.get("rtt") ?? "", allSitesOf(sites, compared)));
+  const listed = query.get("rtt") ?? "";
+  // Beside `choose`, a single number is for all pairs, as it is in a terminal.
+  const allMs = query.has("choose") && !query.has("links") ? roundTripIn(listed) : null;
+  const stated = new Map(
+    allMs === null ? listedRoundTrips(listed, allSitesOf(sites, compared)) : [["all", allMs]],
+  );
   const localMs = roundTripIn(query.get("local") ?? "") ?? statedRoundTripMs(stated, [0, 0]);
   for (let site = 0; site < SITE_COUNT_MAX; site++) stated.delete(`${site}-${site}`);
   if (localMs !== undefined) stated.set("local", localMs);

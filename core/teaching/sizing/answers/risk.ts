@@ -12,7 +12,7 @@ import type { Fact } from "./answer.ts";
 import { fitAnswer } from "./fit.ts";
 import type { SheetText } from "./sheet_en.ts";
 import { closestOf } from "./shortfall.ts";
-import { rateFact } from "./speed.ts";
+import { distanceGuess, rateFact } from "./speed.ts";
 
 export function riskOf(result: Recommendation, text: SheetText): Fact {
   const { description, needs, missed, farSites } = result;
@@ -45,12 +45,14 @@ export function riskOf(result: Recommendation, text: SheetText): Fact {
     case "far-leader": {
       const site = fastestSiteOf(description);
       const slowMs = Math.max(...farSites.map((leader) => writeLatencyMs(description, { leader, site })!));
-      return words.farLeader({
+      const { title, text: cost } = words.farLeader({
         farSites: farSites.map((far) => placement.sites[far]!.name),
         site: placement.sites[site]!.name,
         slowMs: printMs(slowMs),
         usualMs: printMs(usualWriteMs(description, site)),
       });
+      const guess = distanceGuess(description, answers);
+      return { title, text: guess ? answers.guesses.provided([guess], cost) : cost };
     }
     case "quorum": {
       const tolerated = voterCountOf(placement) - quorumOf(placement);

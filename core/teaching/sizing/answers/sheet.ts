@@ -107,7 +107,7 @@ function quotaSentences({ description, advice }: Recommendation, { answers, shee
   const peakBytes = peakRangeOf({ ...description, workload })?.max ?? capacity.neededBytes;
   const { secondsUntilQuota } = capacityOf(description.workload);
   return answers.sentences([
-    sheet.quota(printBytes(workload.quotaBytes, 3), printBytes(peakBytes), capacity.verdict === "fits"),
+    sheet.quota[capacity.verdict](printBytes(workload.quotaBytes, 3), printBytes(peakBytes)),
     workload.retention === "kubernetes" && sheet.apiServerCompacts,
     secondsUntilQuota !== null && capacity.verdict !== "full" && sheet.needsFlags,
   ]);

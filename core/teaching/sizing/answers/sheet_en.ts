@@ -78,8 +78,14 @@ export const SHEET_EN = {
       `Any ${counted(count, hasLearners ? "voter" : "member")}`,
   },
   flags: "Flags for every member",
-  quota: (quota: string, peak: string, hasHeadroom: boolean) =>
-    `The ${quota} quota is ${hasHeadroom ? "at least" : "less than"} twice the estimated peak of ${peak}.`,
+  quota: {
+    fits: (quota: string, peak: string) =>
+      `The ${quota} quota is at least twice the estimated peak of ${peak}.`,
+    tight: (quota: string, peak: string) =>
+      `The ${quota} quota is less than twice the estimated peak of ${peak}.`,
+    full: (quota: string, peak: string) =>
+      `The load does not fit: it needs ${peak}, and the quota is ${quota}.`,
+  },
   apiServerCompacts: "The API server compacts the history.",
   needsFlags: "Without these flags, the database fills up.",
   machines: ({ cores, memoryGib }: Machine, disk: string) =>

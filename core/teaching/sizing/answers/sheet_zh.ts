@@ -65,8 +65,11 @@ export const SHEET_ZH: SheetStrings = {
     "voters": (count, hasLearners) => `任意${spelledCount(count)}${hasLearners ? "投票" : ""}成员`,
   },
   flags: "每个成员的参数",
-  quota: (quota, peak, hasHeadroom) =>
-    `配额 ${quota}，${hasHeadroom ? "不少于" : "不到"}估算峰值 ${peak} 的两倍。`,
+  quota: {
+    fits: (quota, peak) => `配额 ${quota}，不少于估算峰值 ${peak} 的两倍。`,
+    tight: (quota, peak) => `配额 ${quota}，不到估算峰值 ${peak} 的两倍。`,
+    full: (quota, peak) => `装不下这个负载：它需要 ${peak}，而配额是 ${quota}。`,
+  },
   apiServerCompacts: "历史由 API server 压缩。",
   needsFlags: "不用这些参数，数据库会写满。",
   machines: ({ cores, memoryGib }, disk) =>
