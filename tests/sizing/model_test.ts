@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
-import { printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";
+import { printRoundTrips } from "#core/cluster/sites/placement_text.ts";
 import { ANSWER_EN } from "#core/teaching/sizing/answers/en.ts";
 import { speedAnswer } from "#core/teaching/sizing/answers/speed.ts";
 import { serviceText, suggestionFor } from "#core/teaching/sizing/answers/survival.ts";
