@@ -81,7 +81,7 @@ export class AccountBuilder {
   #start(first: ClusterEvent): void {
     const from = this.#cluster.begin(first);
     this.#ledger.begin({ kind: "start", from });
-    if (from === "nothing") this.#elections.open();
+    if (from === "nothing") this.#elections.lines.open();
   }
 
   #takeAction(event: OperatorEvent): void {
