@@ -9,9 +9,10 @@ import { hasConnectedQuorum, refusalByConnections } from "../membership/membersh
 import type { MemberOptions } from "../options.ts";
 import { DEFAULT_RELEASE } from "../release.ts";
 import type { Consensus } from "../replication/consensus.ts";
-import type { Judge, JudgeParts } from "./membership_judge.ts";
+import type { Judge } from "./membership_judge.ts";
 import type { IncomingRequest, PendingRequest } from "./pending_requests.ts";
 import { isForLeader, isQuorumQuery, membershipChangeOf } from "./request_kinds.ts";
+import { type JudgeParts, MembershipQueue } from "./membership_queue.ts";
 
 /** A request of one of the four kinds that change the members. */
 type AskedChange = Pick<PendingRequest, "request" | "connectedPeers">;
@@ -20,6 +21,7 @@ export class EarlierMembershipJudge implements Judge {
   readonly #options: MemberOptions;
   readonly #consensus: Consensus;
   readonly #parts: JudgeParts;
+  readonly #queue: MembershipQueue;
   /** The changes that may still wait until this member has caught up. */
   readonly #catchingUp: Set<number>;
 
@@ -27,31 +29,31 @@ export class EarlierMembershipJudge implements Judge {
     this.#options = options;
     this.#consensus = parts.consensus;
     this.#parts = parts;
+    this.#queue = new MembershipQueue(options, parts);
     this.#catchingUp = new Set(
       parts.pending.capture().filter((one) => one.catchesUp).map((one) => one.requestId),
     );
   }
 
   begin(incoming: IncomingRequest): void {
-    const { reads, responder, hold } = this.#parts;
+    const { reads, responder } = this.#parts;
     if (!this.mustCatchUp(incoming)) return this.onCaughtUp(incoming);
     const refusal = this.refusalWithoutQuorum(incoming);
     if (refusal) return responder.respond(incoming.requestId, refusal);
-    hold({ ...incoming, catchesUp: true });
+    this.#queue.hold({ ...incoming, catchesUp: true });
     this.#catchingUp.add(incoming.requestId);
     reads.add(incoming.requestId);
   }
 
   onCaughtUp(asked: IncomingRequest): void {
-    const { pending, responder, hold, submit, forward } = this.#parts;
+    const { pending, responder } = this.#parts;
     const { requestId, request, credentials, connectedPeers } = asked;
     const refusal = this.refusalOf(asked);
     if (refusal) return responder.respond(requestId, refusal);
     const incoming = { requestId, request, credentials };
     pending.take(requestId);
-    if (this.#consensus.leads || connectedPeers || !isForLeader(request)) return submit(incoming);
-    hold(incoming);
-    forward(incoming);
+    if (this.#consensus.leads || connectedPeers || !isForLeader(request)) return this.#queue.submit(incoming);
+    this.#queue.forward(incoming);
   }
 
   tick(): void {

@@ -17,11 +17,9 @@ import {
   votersOf,
 } from "../membership/membership_rules.ts";
 import type { MemberOptions } from "../options.ts";
-import type { Consensus } from "../replication/consensus.ts";
-import type { IncomingRequest, PendingRequest, PendingRequests } from "./pending_requests.ts";
-import type { ReadQueue } from "./read_queue.ts";
+import type { IncomingRequest, PendingRequest } from "./pending_requests.ts";
 import { isQuorumQuery, membershipChangeOf } from "./request_kinds.ts";
-import type { Responder } from "./responder.ts";
+import { type JudgeParts, MembershipQueue } from "./membership_queue.ts";
 
 /** Where the network reports no connections, a peer counts for this many election timeouts after its last message. */
 const SILENT_ELECTIONS_MAX = 2;
@@ -37,39 +35,26 @@ export interface Judge {
   timeoutOf(change: PendingRequest): EtcdError;
 }
 
-export interface JudgeParts {
-  readonly consensus: Consensus;
-  readonly pending: PendingRequests;
-  readonly reads: ReadQueue;
-  readonly responder: Responder;
-  /** Makes a request pending. */
-  readonly hold: (incoming: IncomingRequest) => void;
-  readonly submit: (incoming: IncomingRequest) => void;
-  /** Sends a pending request to the leader. */
-  readonly forward: (incoming: IncomingRequest) => void;
-}
-
 export class MembershipJudge implements Judge {
   readonly #options: MemberOptions;
   readonly #parts: JudgeParts;
-  /** The changes that may still wait. */
-  readonly #waiting: Set<number>;
+  readonly #queue: MembershipQueue;
   /** False between steps. */
   #hasProposed = false;
 
   constructor(options: MemberOptions, parts: JudgeParts) {
     this.#options = options;
     this.#parts = parts;
-    this.#waiting = new Set(parts.pending.capture().filter((one) => one.asked).map((one) => one.requestId));
+    this.#queue = new MembershipQueue(options, parts);
   }
 
   begin(incoming: IncomingRequest): void {
-    const { consensus: { leads, raft, ticks }, reads, responder, hold } = this.#parts;
-    if (incoming.request.kind === "memberPromote" && !leads) return this.#forward(incoming);
+    const { consensus: { leads, raft, ticks }, reads, responder } = this.#parts;
+    // Only the leader knows how much of the log a learner has.
+    if (incoming.request.kind === "memberPromote" && !leads) return this.#queue.forward(incoming);
     const refusal = this.#refusalWithoutQuorum(incoming);
     if (refusal) return responder.respond(incoming.requestId, refusal);
-    hold({ ...incoming, catchesUp: true, asked: { term: raft.term, tick: ticks } });
-    this.#waiting.add(incoming.requestId);
+    this.#queue.hold({ ...incoming, catchesUp: true, asked: { term: raft.term, tick: ticks } });
     reads.add(incoming.requestId);
   }
 
@@ -83,7 +68,7 @@ export class MembershipJudge implements Judge {
   tick(): void {
     const { ticks } = this.#parts.consensus;
     const { electionTicks, heartbeatTicks } = this.#options.timing;
-    for (const change of this.#changes()) {
+    for (const change of this.#queue.changes()) {
       if (!change.awaitsPeers) {
         // A leader that has lost its quorum steps down, and only then does its follower know.
         const refusal = this.#refusalWithoutQuorum(change);
@@ -97,8 +82,8 @@ export class MembershipJudge implements Judge {
   }
 
   serve(): boolean {
-    if (this.#waiting.size === 0) return false;
-    for (const change of this.#changes()) if (change.awaitsPeers) this.#decide(change);
+    if (this.#queue.isEmpty) return false;
+    for (const change of this.#queue.changes()) if (change.awaitsPeers) this.#decide(change);
     const hasProposed = this.#hasProposed;
     this.#hasProposed = false;
     return hasProposed;
@@ -108,22 +93,13 @@ export class MembershipJudge implements Judge {
     return this.#callsUnhealthy(change) ? ETCD_ERRORS.unhealthy : ETCD_ERRORS.timeout;
   }
 
-  /** The changes that wait, without those that were answered, cancelled or proposed. */
-  *#changes(): Generator<PendingRequest> {
-    for (const requestId of this.#waiting) {
-      const change = this.#parts.pending.get(requestId);
-      if (change?.asked) yield change;
-      else this.#waiting.delete(requestId);
-    }
-  }
-
   /** @returns false while the answer depends on peers that were not heard in this term. */
   #decide(waiting: PendingRequest): boolean {
     const { requestId, request, credentials } = waiting;
     const incoming = { requestId, request, credentials };
     const refusal = this.#refusalOf(waiting);
     if (refusal) this.#refuse(waiting, refusal);
-    else if (request.kind === "memberPromote" && !this.#parts.consensus.leads) this.#forward(incoming);
+    else if (request.kind === "memberPromote" && !this.#parts.consensus.leads) this.#queue.forward(incoming);
     else if (this.#survivesWithHeardPeers(waiting)) this.#submit(incoming);
     else return false;
     return true;
@@ -216,12 +192,6 @@ export class MembershipJudge implements Judge {
 
   #submit(incoming: IncomingRequest): void {
     this.#hasProposed = true;
-    this.#parts.submit(incoming);
-  }
-
-  /** Only the leader knows how much of the log a learner has. */
-  #forward(promotion: IncomingRequest): void {
-    this.#parts.hold(promotion);
-    this.#parts.forward(promotion);
+    this.#queue.submit(incoming);
   }
 }
