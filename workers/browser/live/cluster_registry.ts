@@ -19,7 +19,7 @@ import { Failure } from "#core/base/reason.ts";
 import { TAB_REASONS } from "../reasons.ts";
 
 /** A new tab asks here whether a host is alive, and the host answers. */
-const HOST_CHANNEL = "flotilla/host";
+export const HOST_CHANNEL = "flotilla/host";
 /** How long to wait for a lock whose holder does not answer, such as the page before a reload. */
 const LOCK_WAIT_MS = 4_000;
 const RECONNECT_MS = 250;
