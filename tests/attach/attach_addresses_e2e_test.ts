@@ -176,13 +176,15 @@ browserTest(
     await page.getByText("only use http:// and https://").waitFor();
     assert.deepEqual(asked, []);
 
-    // An empty field stands for the addresses that it shows. Their requests are answered here, and reach no
+    // An empty field stands for the address that it shows. Its requests are answered here, and reach no
     // port.
     await page.route(/^http:\/\/127\.0\.0\.1:[23]?2379\//, (route) => route.abort());
-    const shown = [2379, 22379, 32379].map((port) => page.waitForRequest(`http://127.0.0.1:${port}/v3/**`));
+    const shown = page.waitForRequest("http://127.0.0.1:2379/v3/**");
     await page.getByLabel("Client URLs").fill("");
     await page.getByRole("button", { name: "Connect", exact: true }).click();
-    await Promise.all(shown);
+    await shown;
+    await page.locator("[data-member]").first().waitFor();
+    assert.equal(await page.locator("[data-member]").count(), 1);
     await detach(page);
     ignoreNetworkErrors(complaints);
   },

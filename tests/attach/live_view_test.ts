@@ -135,14 +135,17 @@ pageTest("without a leader, no member is out of touch with the leader", "blank",
 });
 
 pageTest("the requests of the Keys panel are chapters", "blank", async ({ page, url }) => {
-  await attach(page, url);
+  const members = await attach(page, url);
   for (
-    const [verb, chapter] of [
+    const [verb, chapter, answer = {}] of [
       [/^put/i, /You wrote k=v through n1/],
-      [/^delete/i, /You deleted k through n1/],
+      [/^delete/i, /You deleted k through n1/, { deleted: "1" }],
+      [/^delete/i, /You asked n1 to delete k, but there was no such key/],
       [/^get/i, /You read k from n1: there is no such key/],
+      [/^get/i, /You read k from n1: it is empty/, { kvs: [{ key: btoa("k") }] }],
     ]
   ) {
+    members.answers.set("/v3/kv/deleterange", answer).set("/v3/kv/range", answer);
     await page.getByRole("tab", { name: "Keys and members" }).click();
     const pane = page.locator("#attach-pane");
     await pane.getByLabel("Key", { exact: true }).fill("k");
@@ -331,8 +334,7 @@ pageTest(
     await accountOf(page).getByText(/^Elections have been failing for about [\d.]+ s, in terms 3 to 7\.$/)
       .waitFor();
     Object.assign(members, { leader: 2, term: 9 });
-    await accountOf(page).getByText(/n2 was elected in term 9, after about [\d.]+ s without a leader/)
-      .waitFor();
+    await accountOf(page).getByText(/n2 was elected in term 9/).waitFor();
     await accountOf(page).getByText(/^Elections failed for about/).waitFor();
   },
 );

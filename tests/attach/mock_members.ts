@@ -25,6 +25,14 @@ export class MockMembers {
   readonly requests: string[] = [];
   /** More fields for the trace of each member, such as its log. */
   readonly traced = new Map<number, object>();
+  /** The commit index of all members. */
+  index = 0;
+  /** Listed members that have not started, and so have no name. */
+  readonly unstarted = new Set<number>();
+  /** The faults that each member reports in its trace. */
+  readonly faults = new Map<number, object>();
+  /** What the gateway returns beside the header, or instead of all, by path. */
+  readonly answers = new Map<string, object | (() => Response)>();
   /** Handles puts instead of the default immediate success. */
   onPut: (() => Promise<Response>) | null = null;
   #pollCount = 0;
@@ -62,7 +70,14 @@ export class MockMembers {
       ...this.traced.get(number),
     };
     this.#traces.get(number)!.enqueue(
-      utf8(`${JSON.stringify({ beat: { glance, messages, events } })}\n`),
+      utf8(
+        `${
+          JSON.stringify({
+            beat: { glance, messages, events },
+            stamp: { atMs: 0, faults: this.faults.get(number) },
+          })
+        }\n`,
+      ),
     );
   }
 
@@ -77,6 +92,8 @@ export class MockMembers {
       revision: "1",
       raft_term: this.term,
     };
+    const answer = this.answers.get(path);
+    if (typeof answer === "function") return answer();
     switch (path) {
       case "/version":
         return Response.json({ etcdserver: "3.4.0", flotilla: "1.0.0", trace: "/trace", byHand: true });
@@ -94,19 +111,20 @@ export class MockMembers {
           version: "3.4.0",
           leader: this.leader,
           raftTerm: this.term,
+          raftIndex: this.index,
           raftAppliedIndex: this.applied.get(number),
           errors: this.errors,
         });
       case "/v3/cluster/member/list": {
         const members = (this.staleLists.get(number) ?? this.listed).map((port) => ({
           ID: this.#idAt(port),
-          name: `n${this.#idAt(port)}`,
-          clientURLs: [`http://127.0.0.1:${port}`],
+          ...!this.unstarted.has(port) &&
+            { name: `n${this.#idAt(port)}`, clientURLs: [`http://127.0.0.1:${port}`] },
         }));
         return Response.json({ header, members });
       }
       default:
-        return Response.json({ header });
+        return Response.json({ header, ...answer });
     }
   }
 }

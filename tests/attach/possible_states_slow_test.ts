@@ -216,25 +216,28 @@ pageWalk("a conflict stays in view while the log runs on", 1, async ({ page, url
   assert.doesNotMatch(textOf(document.querySelector("main")), /may conflict/);
 });
 
-for (const [fault, isTraced] of [["crash", true], ["crash", false], ["pause", true], ["pause", false]]) {
-  const members = isTraced ? "traced" : "polled";
-  pageWalk(
-    `after a ${fault}, the time without a leader is about right for ${members} members`,
-    1,
-    async ({ page, url }) => {
+for (const fault of ["crash", "pause", "isolate"]) {
+  for (const isTraced of [true, false]) {
+    const outcome = isTraced ? "within 0.2 s for traced members" : "absent for polled ones";
+    pageWalk(`after "${fault}", the time without a leader is ${outcome}`, 1, async ({ page, url }) => {
       const { cluster, run, lines } = await attached(page, url, {
         seed: 2,
         isTraced: Array(3).fill(isTraced),
       });
+      const former = cluster.leader;
+      const hasSuccessor = () =>
+        cluster.members.some(({ id }) => id !== former.id && run.sim.view(id).role === "leader");
       let trueMs = 0;
 
-      run.act({ kind: fault, member: cluster.leader.id });
-      await cluster.pass(8_000, () => trueMs += cluster.leader ? 0 : 10);
+      if (fault === "isolate") cluster.isolate(former);
+      else run.act({ kind: fault, member: former.id });
+      await cluster.pass(8_000, () => trueMs += hasSuccessor() ? 0 : 10);
 
-      const statedMs = 1000 * /elected in term \d, after about ([\d.]+) s without a leader/.exec(lines())[1];
-      assert(Math.abs(statedMs - trueMs) <= (isTraced ? 300 : 600), `${statedMs} ms for ${trueMs} ms`);
-    },
-  );
+      const [, stated] = /elected in term \d(?:\.|, after about ([\d.]+) s without a leader)/.exec(lines());
+      if (isTraced) assert(Math.abs(1000 * stated - trueMs) <= 200, `${stated} s for ${trueMs} ms`);
+      else assert.equal(stated, undefined);
+    });
+  }
 }
 
 pageWalk("a leader that the page had long lost gives no time without one", 1, async ({ page, url }) => {

@@ -2,6 +2,7 @@
 // of its own, responses take a while, a frozen member leaves requests open, and a restarted one serves clients late.
 
 import { utf8 } from "#core/base/bytes.ts";
+import { shortId } from "#core/base/ids.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { BEHAVIOUR } from "#core/member/behaviour.ts";
 import { TraceCollector } from "#core/member/view/trace_line.ts";
@@ -25,8 +26,13 @@ export class SimulatedMembers {
       profile: "etcd",
       behaviour: BEHAVIOUR,
     };
-    const onEvent = ({ member, event }) =>
-      this.members.find(({ id }) => id === member)?.trace?.collector.addStep([], [{ kind: "trace", event }]);
+    const onEvent = ({ member, event }) => {
+      const one = this.members.find(({ id }) => id === member);
+      one?.trace?.collector.addStep([], [{ kind: "trace", event }]);
+      if (one && event.kind === "role" && event.role === "leader") {
+        one.elected = { term: event.term, atMs: this.run.nowMs + one.skewMs };
+      }
+    };
     this.run = new SimRun({ plan }, { onEvent });
     this.run.advanceTo(6_000);
     this.members = this.run.sim.ids.map((id, at) => ({
@@ -36,6 +42,8 @@ export class SimulatedMembers {
       isTraced: isTraced[at],
       phaseMs: STEP_MS * random.below(BEAT_MS / STEP_MS),
       delayMs: random.below(120),
+      /** No two clocks agree. */
+      skewMs: 60_000 * at,
       isServing: true,
       /** False: only the page cannot reach it. */
       isReachable: true,
@@ -53,6 +61,15 @@ export class SimulatedMembers {
 
   get leader() {
     return this.members.find(({ id }) => id === this.run.sim.leader());
+  }
+
+  /** As `cluster run isolate` does it: the member applies the cuts, and reports them in its trace. */
+  isolate(one): void {
+    const others = this.members.filter((other) => other !== one).map(({ id }) => id);
+    this.run.act({ kind: "partition", groups: [[one.id], others] });
+    const cuts = others.map(shortId)
+      .flatMap((id) => [{ from: id, to: shortId(one.id) }, { from: shortId(one.id), to: id }]);
+    one.faults = { cuts, delays: [], cutAtMs: this.run.nowMs + one.skewMs };
   }
 
   /** Lets time pass for the members and the page alike. */
@@ -84,7 +101,8 @@ export class SimulatedMembers {
       send(() => resolve(response));
     }
     if (trace === null || this.run.nowMs % BEAT_MS !== one.phaseMs) return;
-    const line = utf8(`${JSON.stringify({ beat: trace.collector.takeLine(member.view()) })}\n`);
+    const stamp = { atMs: this.run.nowMs + one.skewMs, elected: one.elected, faults: one.faults };
+    const line = utf8(`${JSON.stringify({ beat: trace.collector.takeLine(member.view()), stamp })}\n`);
     send(() => trace.stream.enqueue(line));
   }
 

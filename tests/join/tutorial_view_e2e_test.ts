@@ -17,23 +17,42 @@ import { keysAt, put } from "./terminal.ts";
 const PORTS = { infra1: 2379, infra2: 22379, infra3: 32379 };
 const COMMANDS = [1, 2, 3].map((number) => tutorialCommand(number, CLUSTER, "new"));
 
-const STARTS: Record<string, (bench: Bench) => Promise<Shown>> = {
+interface Started {
+  readonly shown: Shown;
+  /** Of all three members. */
+  log(): string;
+}
+
+/** Milliseconds since 1970 of the last line with this text. */
+function timeOf(log: string, text: string): number {
+  const line = log.split("\n").findLast((one) => one.includes(text))!;
+  return new Date(/\d{4}-\S+ \S+/.exec(line)![0]).getTime();
+}
+
+const STARTS: Record<string, (bench: Bench) => Promise<Started>> = {
   async "by hand"(bench) {
     const run = (command: string) =>
       bench.run("sh", ["-c", `cd "$0"; exec ${command}`, bench.root], memberPath());
-    await Promise.all(COMMANDS.map((command) => run(command).ready()));
-    return viewOf(["http://localhost:2379"]);
+    const members = await Promise.all(COMMANDS.map((command) => run(command).ready()));
+    return {
+      shown: viewOf(["http://localhost:2379"]),
+      log: () => members.map(({ output }) => output).join(""),
+    };
   },
 
   async "by Procfile"(bench) {
     const lines = COMMANDS.map((command, at) => `etcd${at + 1}: cd '${bench.root}'; exec ${command}\n`);
     Deno.writeTextFileSync(`${bench.root}/Procfile`, lines.join(""));
-    const cluster = procfileCluster(`${bench.root}/Procfile`, { write: () => {}, isColoured: false });
+    let log = "";
+    const cluster = procfileCluster(`${bench.root}/Procfile`, {
+      write: (line) => log += `${line}\n`,
+      isColoured: false,
+    });
     bench.keep({ kill: () => cluster.close() });
     assert.deepEqual(await startProcesses(cluster, cluster.runner.names, {}), []);
     const operator = new ClusterOperator(cluster);
     await operator.refresh();
-    return operator;
+    return { shown: operator, log: () => log };
   },
 };
 
@@ -44,7 +63,8 @@ for (const [how, start] of Object.entries(STARTS)) {
     ({ page, url, complaints }) =>
       withBench(async (bench) => {
         await fixedPorts(2379, 12380, 22379, 22380, 32379, 32380);
-        const control = new PageControl(await start(bench), () => Promise.resolve({ url, close: () => {} }));
+        const { shown, log } = await start(bench);
+        const control = new PageControl(shown, () => Promise.resolve({ url, close: () => {} }));
         bench.keep({ kill: () => control.close() });
         await page.goto(control.url);
         const account = accountOf(page);
@@ -67,6 +87,11 @@ for (const [how, start] of Object.entries(STARTS)) {
         const successor = page.locator(`[data-member][data-role=leader]:not([data-member=${name}])`);
         const port = PORTS[(await successor.getAttribute("data-member"))!];
         await eventually("a write", async () => await put(port, "/new") || null);
+        const line = await account.getByText(/was elected in term/).last().innerText();
+        const [, term, seconds] = /term (\d+)(?:, after about ([\d.]+) s)?/.exec(line)!;
+        const loggedMs = timeOf(log(), `became leader at term ${term}`) - timeOf(log(), "Injected fault");
+        // A page that was starved for seconds gives no time.
+        if (seconds) assert(Math.abs(1000 * Number(seconds) - loggedMs) <= 200, `${line}: ${loggedMs} ms`);
 
         await page.getByRole("button", { name: /^Heal/ }).click();
         await account.getByText("You healed the network.").waitFor();

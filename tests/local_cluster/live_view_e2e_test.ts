@@ -90,6 +90,7 @@ liveViewTest(
     await choose(page, "infra3", /^Crash/);
     await choose(page, "infra3", /^Disk and clock faults/);
     await page.getByRole("menuitem", { name: /^Wipe/ }).click();
+    await page.getByRole("dialog").getByRole("button", { name: "Wipe it" }).click();
     await page.locator("[data-fault=wiped]").getByRole("button", { name: "Replace" }).click();
     await shows("the new member", () => cluster.runner.isRunning("etcd3"));
     await untilWhole(page, 3);
@@ -122,7 +123,10 @@ liveViewTest(
     await page.getByText("Changing the membership").waitFor({ state: "detached" });
     assert.equal(operator.status.members[2]!.site, "B");
 
+    await openTab(page, "What happened");
+    await events.getByText("infra3 was added.").waitFor();
     await choose(page, "infra1", /^Remove/);
+    await page.getByRole("dialog").getByRole("button", { name: "Remove it" }).click();
     await untilWhole(page, 2);
     await shows(
       "the removal",

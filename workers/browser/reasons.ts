@@ -19,6 +19,9 @@ const ENGLISH = {
   // Actions and requests.
   tooMuchForBranch: () => "the members hold too much data for a branch",
   needsLeader: () => "there is no leader, and only a leader can do that",
+  needsLogin: () => "authentication is on; log in first",
+  noneResponds: () => "no member responds to this page",
+  isSilent: (name: string) => `${name} does not respond to this page`,
   noneRuns: () => "no member is running; restart one first",
   crashFirst: (name: string) => `${name} is running: crash it first`,
   runsAlready: (name: string) => `${name} is already running`,

@@ -14,7 +14,7 @@ import { campaignersIn, hasSteadyHeartbeats, keepsLeading } from "../facts/outlo
 const OBSERVATIONS = [
   ...["silent", "back", "added", "addedLearner", "started", "promoted", "removed", "found", "noLeader"],
   ...["handedOver", "needsLogin", "wrote", "writeFailed", "read", "readFailed", "deleted", "deleteFailed"],
-  ...["writeLost", "writeCommitted", "tookPart"],
+  ...["writeLost", "writeCommitted", "tookPart", "deletedNothing", "startedOver"],
 ];
 
 /** An action can repeat these for several members or links, under one heading. */

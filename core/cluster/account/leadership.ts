@@ -15,7 +15,8 @@ export class Leadership {
   #leader: { readonly member: MemberId; readonly term: Term } | null = null;
   /** The fault or the step-down that ended its work. */
   #end: { readonly kind: Ending; readonly atMs: number } | null = null;
-  #observedMs: number | null = null;
+  /** Null for a real cluster's election that the page could not time. */
+  #observedMs: number | null | undefined;
 
   constructor(clock: Pick<Ledger, "nowMs">, cluster: KnownCluster) {
     this.#clock = clock;
@@ -40,7 +41,7 @@ export class Leadership {
   }
 
   /** The page has timed a real cluster's next election. */
-  observe(leaderlessMs: number): void {
+  observe(leaderlessMs: number | null): void {
     this.#observedMs = leaderlessMs;
   }
 
@@ -52,8 +53,8 @@ export class Leadership {
     if (former !== null && term < former.term && !isForced) return null;
     this.#leader = { member, term };
     this.#end = null;
-    this.#observedMs = null;
-    if (observedMs !== null) return { kind: "observed", ms: observedMs };
+    this.#observedMs = undefined;
+    if (observedMs !== undefined) return observedMs === null ? null : { kind: "observed", ms: observedMs };
     if (former === null || end === null || isForced) return null;
     return { kind: end.kind, member: former.member, ms: Math.round(this.#clock.nowMs - end.atMs) };
   }

@@ -4,10 +4,12 @@
 import { createContext } from "svelte";
 import { Adviser } from "./advice/adviser.svelte.ts";
 import { type Reading, situationOf } from "./advice/situation.ts";
-import { EndpointWatch, POLL_INTERVAL_MS, type TraceNews } from "./connection/endpoint_watch.svelte.ts";
+import { EndpointWatch, type TraceNews } from "./connection/endpoint_watch.svelte.ts";
 import { type Endpoint, ENDPOINT_COUNT_MAX, isNamedHost, readEndpoints } from "./connection/endpoints.ts";
 import type { Json, RequestResult } from "./connection/gateway.ts";
-import { isExplained } from "./local/injected_faults.ts";
+import { type FaultStatus, isExplained } from "./local/injected_faults.ts";
+import { tracedFaults } from "./local/traced_faults.ts";
+import { KnownHistory } from "./connection/known_history.ts";
 import { KeyEditor } from "./editors/key_editor.svelte.ts";
 import { LeaseEditor } from "./editors/lease_editor.svelte.ts";
 import { mergedRates, type Rate } from "./connection/link_rates.ts";
@@ -28,12 +30,12 @@ import { FollowedWrite, type TracedLog } from "./events/followed_write.ts";
 import { captionOf, type KeyRequest, requestEvent, verdictEvent } from "./events/request_events.ts";
 import { decimalOf, type HexId, type ListedMember, readMembers } from "./connection/responses.ts";
 import type { Ballot } from "./connection/trace_watch.svelte.ts";
+import type { TimedCuts } from "./events/leaderless_clock.ts";
 import { EventSequencer } from "./events/event_sequencer.ts";
 import { type AlignedReport, isTrace, type Report, ReportAligner } from "./connection/report_aligner.ts";
 import { AgreedReplies } from "./connection/agreed_replies.ts";
 
 const MEMBERS_EVERY_MS = 1_000;
-const TRACE_INTERVAL_MS = 100;
 const NOW_EVERY_MS = 250;
 const FOLLOWED_WRITES_MAX = 50;
 /** The URL with a secret at which a command on this machine answers for an endpoint, if it has one. */
@@ -77,7 +79,7 @@ export class Attachment {
       foreign: this.foreign.map(({ endpoint }) => endpoint),
       user: this.#login?.name ?? null,
       hasRunner: this.control?.isByHand === false,
-    }), (advice) => this.control?.status != null && isExplained(advice, this.control.status));
+    }), (advice) => this.faultStatus !== null && isExplained(advice, this.faultStatus));
   readonly loginProblem: LoginProblem | null = $derived.by(() =>
     loginProblemOf(this.own.map(({ error }) => error), this.source?.loginError ?? null)
   );
@@ -96,6 +98,13 @@ export class Attachment {
     this.endpoints.filter((watch) => !this.own.includes(watch)),
   );
   readonly nodes: readonly AttachedNode[] = $derived(nodesOf(this.members, this.own));
+  readonly #tracedFaults: FaultStatus = $derived(
+    tracedFaults(this.nodes, this.own.map(({ trace }) => trace?.faults)),
+  );
+  /** Null while `cluster start` does not answer: its relays' faults are in no trace. */
+  readonly faultStatus: FaultStatus | null = $derived(
+    this.control?.status ?? (this.control?.isByHand === false ? null : this.#tracedFaults),
+  );
   /** By the newest replies, which may disagree. */
   readonly leader: Leadership | null = $derived(standingOf(this.members, this.own).leader);
   readonly agreed: Standing = $derived(standingOf(this.members, this.#replies));
@@ -125,6 +134,7 @@ export class Attachment {
   #wakeMembers = new AbortController();
   #sequencer = new EventSequencer();
   #agreement = new AgreedReplies();
+  #history = new KnownHistory();
   #login: Login | null = null;
   #baseOf: BaseOf = DIRECT;
   /** Oldest first. */
@@ -147,6 +157,7 @@ export class Attachment {
     this.#abort = new AbortController();
     this.#sequencer = new EventSequencer();
     this.#agreement = new AgreedReplies();
+    this.#history = new KnownHistory();
     const { signal } = this.#abort;
     this.endpoints = endpoints.map((endpoint) => this.#watch(endpoint, true, signal));
     void this.#pollMembers(signal);
@@ -161,28 +172,34 @@ export class Attachment {
    * @returns false when it does not answer.
    */
   async connectLocal(control: LocalControl, login: Login | null = null): Promise<boolean> {
-    const following = new AbortController();
-    if (!await control.follow(following.signal)) return false;
+    if (!await control.refresh()) return false;
     const { members, endpoints } = control.status!;
     const named = control.isByHand
       ? readEndpoints(endpoints!.join())
       : members.map(({ clientUrl }) => clientUrl as Endpoint);
-    if ("kind" in named) {
-      following.abort();
-      return false;
-    }
+    if ("kind" in named) return false;
     this.connect(named, login, (endpoint) => control.status?.bridges?.[endpoint]);
-    control.login = login;
-    this.#abort.signal.addEventListener("abort", () => following.abort());
-    this.control = control;
+    this.#follow(control);
     return true;
+  }
+
+  #follow(control: LocalControl): void {
+    control.login = this.#login;
+    this.control = control;
+    void control.follow(this.#abort.signal);
   }
 
   /** Attaches to the same cluster again, as this user. */
   logIn(login: Login): void {
-    if (this.control !== null) return void this.connectLocal(this.control, login);
+    this.#reconnect(login);
+  }
+
+  /** Forgets all that the page has seen, and polls the same addresses. */
+  #reconnect(login: Login | null): void {
+    const { control } = this;
     const named = this.endpoints.filter(({ isNamed }) => isNamed).map(({ endpoint }) => endpoint);
     this.connect(named, login, this.#baseOf);
+    if (control !== null) this.#follow(control);
   }
 
   detach(): void {
@@ -221,7 +238,7 @@ export class Attachment {
       this.#note(event);
       if (write === null) return;
       write.look(this.#tracedLogs);
-      if (event.kind === "wrote" || event.kind === "deleted") this.#followedWrites.delete(write);
+      if (["wrote", "deleted", "deletedNothing"].includes(event.kind)) this.#followedWrites.delete(write);
       else write.fail();
     });
     return answer;
@@ -309,6 +326,12 @@ export class Attachment {
   #handleUpdate(signal: AbortSignal): void {
     if (signal.aborted) return;
     this.clusterId ??= this.endpoints.find(({ answers }) => answers)?.status?.header.clusterId ?? null;
+    if (this.#history.isStartedOver(this.endpoints, this.clusterId)) {
+      // The old cluster's users are gone too.
+      this.#reconnect(null);
+      this.#sequencer = new EventSequencer({ isStartedOver: true });
+      return;
+    }
     if (!this.#isEveryoneNamed()) this.#wakeMembers.abort();
     this.#agree();
     this.#alignReports();
@@ -318,14 +341,27 @@ export class Attachment {
     this.#sequencer.take({
       nodes: this.nodes,
       leader: this.leader,
-      cuts: this.control?.status?.cuts,
+      cuts: this.faultStatus?.cuts,
+      lastCut: this.#lastCut(),
       polledAtMs: Math.min(...polled.map(({ polledAtMs }) => polledAtMs)),
       awaitsVotes: this.#awaitsVotes(),
       statuses: this.#answering.map(({ status }) => status!),
-      lagMs: this.#answering.every(({ trace }) => trace !== null) ? TRACE_INTERVAL_MS : POLL_INTERVAL_MS,
-      lastHeardMs: (id) => this.own.find(({ status }) => status?.header.memberId === id)?.heardAtMs ?? 0,
+      lastHeardMs: (id) => this.#watchOf(id)?.heardAtMs ?? 0,
+      timesOf: (id) => this.#watchOf(id)?.times,
     }, Date.now());
     this.events = this.#sequencer.entries;
+  }
+
+  #watchOf(id: HexId): EndpointWatch | undefined {
+    return this.own.find(({ status }) => status?.header.memberId === id);
+  }
+
+  /** The cuts and their time come from one source: the relays, or the members that apply them. */
+  #lastCut(): TimedCuts | null {
+    const { hasRelays, cuts = [], cutAtMs } = this.control?.status ?? {};
+    if (hasRelays) return cutAtMs === undefined ? null : { cuts, atMs: cutAtMs };
+    const times = this.own.flatMap(({ trace, times }) => trace?.faults ? times.cutAtMs ?? [] : []);
+    return times.length === 0 ? null : { cuts: this.#tracedFaults.cuts, atMs: Math.max(...times) };
   }
 
   #agree(): void {

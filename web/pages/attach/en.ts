@@ -17,7 +17,7 @@ export const attachEn = {
   lede: "Watch Flotilla members or a real etcd cluster (3.4 or later) through their HTTP API.",
   endpoints: "Client URLs",
   endpointsHint:
-    "Separate several with commas; the scheme defaults to http. Leave empty to use the three shown.",
+    "Separate several with commas; the scheme defaults to http. Leave empty to use the one shown. One member leads to the others.",
   connect: "Connect",
   hasUsers: "Authentication is enabled",
   user: "User",
@@ -36,7 +36,7 @@ export const attachEn = {
     denied:
       "Your browser does not let this page reach your local network. Allow it in the site settings, next to the address bar, or open Flotilla from your own machine.",
   },
-  example: "127.0.0.1:2379, 127.0.0.1:22379, 127.0.0.1:32379",
+  example: "127.0.0.1:2379",
   otherwise: {
     lead: "No cluster at hand?",
     snapshot: "Open a snapshot of one",
@@ -99,7 +99,11 @@ export const attachEn = {
 
   attachedTo: (host: string) => `attached · ${host}`,
   runnerGone: "That cluster has stopped. Run cluster start again, and open the new address that it prints.",
+  viewGone: "cluster view has stopped, so this page can only watch. To inject faults, run it again.",
+  forFaults:
+    "For buttons that write and cut links, open the address that `cluster start` or `cluster view` prints.",
   local: {
+    healBy: "To heal the network, run this on the members’ machine:",
     faults: {
       paused: (names: readonly string[]) => `${are(names)} paused.`,
       stopped: (names: readonly string[]) => `${are(names)} stopped.`,
@@ -311,6 +315,9 @@ export const attachEn = {
     remove: "Remove",
     promote: "Promote",
     removeAsk: (name: string) => `Really remove ${name} from your cluster?`,
+    wipeAsk: (name: string) => `Really wipe the disk of ${name}?`,
+    deletesData: "This stops the real member and deletes its data. It cannot be undone.",
+    wipeYes: "Wipe it",
     removeYes: "Remove it",
     keep: "Keep it",
     add: "Add a member",

@@ -10,7 +10,7 @@ export const attachZh: AttachStrings = {
   lede:
     "可以是 Flotilla 成员，也可以是真正的 etcd（3.4 及以上）。页面通过它们自己的 HTTP 接口查询，只画它们报告的内容。",
   endpoints: "客户端地址",
-  endpointsHint: "一个或多个，用逗号分隔；不写协议就是 http。留空则使用框中的三个地址",
+  endpointsHint: "一个或多个，用逗号分隔；不写协议就是 http。留空则使用框中的地址，其他成员会自动找到",
   connect: "连接",
   hasUsers: "集群启用了用户认证",
   user: "用户",
@@ -22,7 +22,7 @@ export const attachZh: AttachStrings = {
     asks: "之后浏览器会询问是否允许本页面访问本地网络中的设备。请选择允许：页面只访问上面填写的地址。",
     denied: "浏览器禁止本页面访问本地网络。请在地址栏旁的网站设置中允许，或者在自己的电脑上打开 Flotilla。",
   },
-  example: "127.0.0.1:2379, 127.0.0.1:22379, 127.0.0.1:32379",
+  example: "127.0.0.1:2379",
   otherwise: { lead: "手边没有集群？", snapshot: "打开一个快照", setup: "搭建一个" },
   needs: "需要什么",
   needItems: [
@@ -75,7 +75,10 @@ export const attachZh: AttachStrings = {
 
   attachedTo: (host) => `已连接 · ${host}`,
   runnerGone: "这个集群已经停止。请重新运行 cluster start，再打开它打印的新地址。",
+  viewGone: "cluster view 已经停止，本页面只能观察。要注入故障，请重新运行它。",
+  forFaults: "要使用写入和切断链路的按钮，请打开 `cluster start` 或 `cluster view` 打印的地址。",
   local: {
+    healBy: "要恢复网络，请在成员所在的机器上运行：",
     faults: {
       paused: (names) => `${names.join("、")} 已暂停。`,
       stopped: (names) => `${names.join("、")} 已停止。`,
@@ -272,6 +275,9 @@ export const attachZh: AttachStrings = {
     remove: "移除",
     promote: "提升",
     removeAsk: (name) => `真的要把 ${name} 从你的集群移除吗？`,
+    wipeAsk: (name) => `真的要清空 ${name} 的磁盘吗？`,
+    deletesData: "这会停止这个真实的成员并删除它的数据，无法撤销。",
+    wipeYes: "清空",
     removeYes: "移除",
     keep: "保留",
     add: "添加成员",

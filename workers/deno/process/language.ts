@@ -1,10 +1,11 @@
 // The language of what a command prints. Programs read pipes and journals, so only a terminal follows the locale.
 
-import type { Language } from "#core/base/language.ts";
+import { type Language, LANGUAGES } from "#core/base/language.ts";
 
 /** A value of --lang, or a locale such as zh_CN.UTF-8. Null for other languages. */
 export function languageNamed(name: string): Language | null {
-  return /^(?<language>en|zh)(?![a-z])/i.exec(name)?.groups!.language!.toLowerCase() as Language ?? null;
+  const [code] = name.toLowerCase().split(/[^a-z]/);
+  return LANGUAGES.find((language) => language === code) ?? null;
 }
 
 export function localeLanguage(env: Pick<Deno.Env, "get"> = Deno.env): Language {

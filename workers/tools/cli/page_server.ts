@@ -2,12 +2,13 @@
 // development server in a checkout.
 
 import { FLOTILLA } from "#core/base/command_name.ts";
+import type { Language } from "#core/base/language.ts";
 import { viteArguments } from "../../command/commands.js";
 import { isCheckout, pathOf } from "../../command/project.js";
 import { requireSite } from "../../command/site/require_site.js";
 import { HOST, listen } from "../../command/site/serve.js";
 import { siteServer } from "../../command/site/site_server.js";
-import { withNotices } from "../../deno/process/notices.ts";
+import { whileWaiting } from "../../deno/process/notices.ts";
 import { killOnExit } from "./reaper.ts";
 
 export interface ServedPage {
@@ -16,10 +17,12 @@ export interface ServedPage {
   close(): void;
 }
 
+const STARTING = { en: "Waiting for the page's server to start", zh: "正在等待页面服务器启动" };
+
 /** @param served the URL of a page that is already being served, or "" to start a server. */
-export async function servePage(served: string): Promise<ServedPage> {
+export async function servePage(served: string, language: Language = "en"): Promise<ServedPage> {
   if (served !== "") return { url: served.endsWith("/") ? served : `${served}/`, close: () => {} };
-  if (isCheckout) return await withNotices(serveSources(), () => "the page's server to start");
+  if (isCheckout) return await whileWaiting(serveSources(), () => console.error(STARTING[language]));
   const server = siteServer(requireSite(), { command: FLOTILLA });
   return { url: await listen(server, 0, HOST), close: () => server.close().closeAllConnections() };
 }

@@ -22,7 +22,7 @@ export async function viewCluster(
 ): Promise<number> {
   const endpoints = readClientUrls(addresses.join() || "localhost")?.slice(0, MEMBER_COUNT_MAX);
   if (endpoints === undefined) throw new UsageError("view takes client addresses, such as localhost:2379");
-  const served = await servePage("");
+  const served = await servePage("", language);
   // The server has said why it could not start.
   if (!URL.canParse(served.url)) return 1;
   const shown = viewOf(endpoints), phrase = phraseIn(language);

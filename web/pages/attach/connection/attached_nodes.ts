@@ -109,6 +109,11 @@ export function advertisedEndpoints({ clientUrls }: ListedMember): readonly Endp
   return clientUrls.map(readEndpoint).filter((one) => typeof one === "string");
 }
 
+/** A listed member has no name until it has started, and is shown by its ID. */
+export function isUnnamed({ id, name }: AttachedNode): boolean {
+  return id !== null && name === shortened(id);
+}
+
 /** Shortens an ID so that it fits on the ring and is still distinctive. */
 function shortened(id: HexId): string {
   return id.length > 8 ? `${id.slice(0, 7)}…` : id;

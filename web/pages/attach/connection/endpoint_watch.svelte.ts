@@ -5,6 +5,7 @@ import type { Endpoint } from "./endpoints.ts";
 import { Gateway, type Json, type NoResponse, type Refused, type RequestResult } from "./gateway.ts";
 import { type MemberMetrics, parseMetrics } from "./member_figures.ts";
 import type { Login } from "./login.ts";
+import { MemberTimes } from "./member_times.ts";
 import { Backoff, pause } from "./pause.ts";
 import { type HexId, readStatus, type Status } from "./responses.ts";
 import { type Ballot, TraceWatch } from "./trace_watch.svelte.ts";
@@ -63,6 +64,8 @@ export class EndpointWatch {
   /** When the last poll ended, and when a poll or the trace last brought anything. */
   polledAtMs = 0;
   heardAtMs = 0;
+  /** They outlast the stream. */
+  readonly times = new MemberTimes();
   #askedAtMs = 0;
   #changedAtMs = 0;
   readonly #end = new AbortController();
@@ -186,6 +189,7 @@ export class EndpointWatch {
     if (this.release.trace !== null && this.trace === null) {
       this.trace = new TraceWatch(this.gateway, this.release.trace, {
         signal: this.#signal,
+        times: this.times,
         onBeat: (beat, ballots) => this.#takeBeat(beat, ballots),
         // When a stream ends, /version is read again before another one is opened: the release may have
         // changed. A stream that was refused is not requested again until the member has been silent.

@@ -1,10 +1,17 @@
 // Reads a Flotilla member's trace stream. Each periodic line (a "beat") carries the member's current state,
 // its message counts per link, and its votes.
 
-import type { MessageCount, RareEvent, TraceLine, ViewSummary } from "#core/member/view/trace_line.ts";
+import type {
+  MessageCount,
+  RareEvent,
+  TraceLine,
+  TraceStamp,
+  ViewSummary,
+} from "#core/member/view/trace_line.ts";
 import type { Gateway } from "./gateway.ts";
 import type { Rate } from "./link_rates.ts";
 import { readLines } from "./json_lines.ts";
+import { type MemberTimes, parseStamp } from "./member_times.ts";
 import type { HexId } from "./responses.ts";
 
 /** Message rates are averaged over this time: short enough to show changes, long enough to be steady. */
@@ -27,6 +34,9 @@ export class TraceWatch {
   glance: ViewSummary | null = $state.raw(null);
   rates: readonly Rate[] = $state.raw([]);
   ballots: readonly Ballot[] = $state.raw([]);
+  /** The injected faults that the member applies. */
+  faults: TraceStamp["faults"] = $state.raw(undefined);
+  readonly #times: MemberTimes;
   #counts: { readonly atMs: number; readonly messages: readonly MessageCount[] }[] = [];
   #beganAtMs = 0;
   readonly #onBeat: (beat: TraceLine, ballots: readonly Ballot[]) => void;
@@ -40,10 +50,12 @@ export class TraceWatch {
     path: string,
     options: {
       readonly signal: AbortSignal;
+      readonly times: MemberTimes;
       readonly onBeat: (beat: TraceLine, ballots: readonly Ballot[]) => void;
       readonly onEnd: (hasBegun: boolean) => void;
     },
   ) {
+    this.#times = options.times;
     this.#onBeat = options.onBeat;
     void this.#read(gateway, path, options.signal).then(() => options.onEnd(this.glance !== null));
   }
@@ -55,6 +67,9 @@ export class TraceWatch {
     await readLines(opened.value, (line) => {
       const beat = parseBeat(line["beat"]);
       if (beat === null || signal.aborted) return false;
+      const stamp = parseStamp(line["stamp"]);
+      if (stamp !== null) this.#times.take(stamp, Date.now());
+      if (JSON.stringify(stamp?.faults) !== JSON.stringify(this.faults)) this.faults = stamp?.faults;
       this.#applyBeat(beat, performance.now());
       return true;
     });

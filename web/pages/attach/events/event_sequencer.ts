@@ -23,12 +23,17 @@ const WAIT_MS_MAX = 5_000;
 const EFFECTS: readonly ObservedEvent["kind"][] = ["voted", "handedOver", "discarded"];
 
 export class EventSequencer {
-  readonly #observer = new EventObserver();
+  readonly #observer: EventObserver;
   readonly #clock = new LeaderlessClock();
   /** When the first of the waiting effects was seen; null if none waits. */
   #effectAtMs: number | null = null;
   #waiting: Timed[] = [];
   #failedTerms: ObservedEvent | null = null;
+
+  /** @param isStartedOver the page was attached to an earlier cluster at the same addresses. */
+  constructor({ isStartedOver = false } = {}) {
+    this.#observer = new EventObserver(isStartedOver);
+  }
 
   get entries(): readonly EventEntry[] {
     return this.#observer.entries;
@@ -69,7 +74,7 @@ export class EventSequencer {
     // A former leader that took part was silent only to this page.
     const { leader } = evidence;
     const leaderlessMs = leader && silentVoters.length === 0
-      ? this.#clock.durationMs(leader.term)
+      ? this.#clock.durationMs(leader, evidence)
       : undefined;
     if (leader !== null) this.#addFailedTerms(effectAtMs);
     this.#observer.takeLeader(evidence, votes.at(-1)?.atMs ?? effectAtMs, leaderlessMs);

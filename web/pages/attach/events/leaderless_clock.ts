@@ -1,21 +1,34 @@
-// Times how long a real cluster had no leader. It reads every poll as it arrives, since events can wait for seconds.
-// A silent member may be silent only to this page, so where the start or the end is in doubt, it gives no time.
+// Times how long a real cluster had no leader: from the cut or the leader's last sign of life to the next election.
+// Both times come from where they happened, because a poll is too late by up to a second. A silent member may be silent
+// only to this page, so where the start or the end is in doubt, there is no time.
 
 import type { MemberId } from "#core/base/ids.ts";
 import { STORM_COUNT_MIN } from "#core/cluster/account/storms.ts";
 import { factsOfNodes, type Leadership } from "../connection/attached_nodes.ts";
+import type { MemberTimes } from "../connection/member_times.ts";
+import type { LinkCut } from "#core/cluster/network/links.ts";
 import type { HexId, Status } from "../connection/responses.ts";
 import type { ObservedEvent, Reading } from "./observed_events.ts";
 import { reachesQuorum } from "#core/cluster/facts/cluster_facts.ts";
 
+/** The cuts as they have been since a moment. They name their members. */
+export interface TimedCuts {
+  readonly cuts: readonly LinkCut[];
+  readonly atMs: number;
+}
+
 export interface TimedReading extends Reading {
   /** Of the members that respond. */
   readonly statuses: readonly Pick<Status, "term">[];
-  /** The members report this often. */
-  readonly lagMs: number;
+  readonly lastCut: TimedCuts | null;
   lastHeardMs(id: HexId): number;
+  timesOf(id: HexId): Pick<MemberTimes, "lastBeatMs" | "electedAtMs"> | undefined;
 }
 
+/** A trace has a line every 100 ms, so a member has stopped about this long after its last. */
+const HALF_BEAT_MS = 50;
+/** A member that was heard for longer than this after its last line has outlived its trace. */
+const TRACE_LAG_MS_MAX = 400;
 /** If the others follow a silent leader for longer than this, it was still running. */
 const NOTICED_WITHIN_MS = 5_000;
 /** After a longer time without any response, an election may be old news. */
@@ -26,10 +39,11 @@ interface Vacancy {
   readonly former: Leadership;
   /** The first reading without that leader. */
   readonly noticedAtMs: number;
-  /** The earliest of the fault and the step-down. */
+  /** The earlier of the cut and the end of its process. */
   sinceMs: number | null;
   isInDoubt: boolean;
-  next: { readonly term: number; readonly atMs: number } | null;
+  /** That of the next leader. */
+  nextTerm: number | null;
 }
 
 export class LeaderlessClock {
@@ -47,46 +61,48 @@ export class LeaderlessClock {
     const wasBlind = nowMs - this.#heardAtMs > BLIND_MS_MAX;
     this.#heardAtMs = nowMs;
     const former = this.#leader;
-    if (former !== null) this.#cutOffAtMs = isCutOff(former, reading) ? this.#cutOffAtMs ?? nowMs : null;
+    if (former !== null) {
+      this.#cutOffAtMs = isCutOff(former, reading) ? this.#cutOffAtMs ?? reading.lastCut!.atMs : null;
+    }
     if (former !== null && leader?.term !== former.term) {
       this.#vacancy = {
         former,
         noticedAtMs: nowMs,
         sinceMs: this.#cutOffAtMs,
         isInDoubt: wasBlind,
-        next: null,
+        nextTerm: null,
       };
       this.#cutOffAtMs = null;
     }
     const vacancy = this.#vacancy;
     if (vacancy !== null) this.#findStart(vacancy, reading);
-    if (vacancy !== null && leader !== null && vacancy.next === null) {
-      vacancy.next = { term: leader.term, atMs: nowMs - reading.lagMs };
+    if (vacancy !== null && leader !== null && vacancy.nextTerm === null) {
+      vacancy.nextTerm = leader.term;
       vacancy.isInDoubt ||= wasBlind;
     }
     this.#leader = leader;
     return this.#countTerms(reading, nowMs);
   }
 
-  /** The time without a leader that ended with this term's election. */
-  durationMs(term: number): number | undefined {
-    const { sinceMs = null, next, isInDoubt } = this.#vacancy ?? {};
-    return sinceMs === null || isInDoubt || next?.term !== term
-      ? undefined
-      : Math.max(0, next.atMs - sinceMs);
+  /** The time without a leader that ended with this leader's election. */
+  durationMs({ id, term }: Leadership, { timesOf }: TimedReading): number | undefined {
+    const { sinceMs = null, nextTerm, isInDoubt } = this.#vacancy ?? {};
+    const endMs = timesOf(id)?.electedAtMs(term) ?? null;
+    if (sinceMs === null || endMs === null || isInDoubt || nextTerm !== term) return undefined;
+    return endMs < sinceMs ? undefined : endMs - sinceMs;
   }
 
   /** A frozen leader is known to be silent only when its poll times out, which can be after the election. */
-  #findStart(vacancy: Vacancy, { nodes, leader, lastHeardMs }: TimedReading): void {
-    const { former, noticedAtMs } = vacancy;
-    const heardAtMs = lastHeardMs(former.id);
-    const state = nodes.find(({ id }) => id === former.id)?.state;
-    if (state === "silent" && heardAtMs <= noticedAtMs) {
-      if (noticedAtMs - heardAtMs > NOTICED_WITHIN_MS) vacancy.isInDoubt ||= vacancy.sinceMs === null;
-      else vacancy.sinceMs = Math.min(vacancy.sinceMs ?? Infinity, heardAtMs);
-    } else if (leader === null && vacancy.next === null && heardAtMs >= noticedAtMs) {
-      vacancy.sinceMs ??= noticedAtMs;
-    }
+  #findStart(vacancy: Vacancy, reading: TimedReading): void {
+    const { former, noticedAtMs } = vacancy, { nodes, lastCut, lastHeardMs, timesOf } = reading;
+    const startAt = (ms: number) => vacancy.sinceMs = Math.min(vacancy.sinceMs ?? Infinity, ms);
+    if (isCutOff(former, reading) && lastCut!.atMs <= noticedAtMs) startAt(lastCut!.atMs);
+    const heardAtMs = lastHeardMs(former.id), lastBeatMs = timesOf(former.id)?.lastBeatMs ?? -Infinity;
+    if (nodes.find(({ id }) => id === former.id)?.state !== "silent" || heardAtMs > noticedAtMs) return;
+    const isTimed = noticedAtMs - heardAtMs <= NOTICED_WITHIN_MS &&
+      heardAtMs - lastBeatMs <= TRACE_LAG_MS_MAX;
+    if (isTimed) startAt(lastBeatMs + HALF_BEAT_MS);
+    else vacancy.isInDoubt ||= vacancy.sinceMs === null;
   }
 
   #countTerms({ leader, statuses }: TimedReading, nowMs: number): ObservedEvent | null {
@@ -102,7 +118,8 @@ export class LeaderlessClock {
   }
 }
 
-function isCutOff({ id }: Leadership, reading: Reading): boolean {
-  const own = reading.nodes.find((node) => node.id === id)?.name as MemberId | undefined;
-  return own !== undefined && !reachesQuorum(factsOfNodes(reading, () => true), own);
+function isCutOff({ id }: Leadership, { nodes, lastCut }: TimedReading): boolean {
+  const own = nodes.find((node) => node.id === id)?.name as MemberId | undefined;
+  if (own === undefined || lastCut === null) return false;
+  return !reachesQuorum(factsOfNodes({ nodes, cuts: lastCut.cuts }, () => true), own);
 }

@@ -57,7 +57,7 @@ export class ObservedArchive {
       const member = idOf(what.name);
       const { term, leaderlessMs } = what;
       const event = { kind: "role", role: "leader", term, leader: member } as const;
-      return [{ member, event, ...(leaderlessMs !== undefined && { leaderlessMs }) }];
+      return [{ member, event, leaderlessMs: leaderlessMs ?? null }];
     }
     if (what.kind === "discarded") {
       return [{

@@ -3,11 +3,13 @@
 // the page's own clock.
 
 import type { LinkCut } from "#core/cluster/network/links.ts";
-import type { AttachedNode, Leadership } from "../connection/attached_nodes.ts";
+import { type AttachedNode, isUnnamed, type Leadership } from "../connection/attached_nodes.ts";
 import type { HexId } from "../connection/responses.ts";
 
 export type ObservedEvent =
   | { readonly kind: "attached"; readonly members: number }
+  /** The members are those of a new cluster, and the page has forgotten the old one. */
+  | { readonly kind: "startedOver" }
   /**
    * "leads" has won an election, which a vote or an earlier term's leader proves. "found" was the leader before the
    * page could tell, and "stillLeads" is the same leader in the same term, after a time without reports.
@@ -22,7 +24,14 @@ export type ObservedEvent =
   | { readonly kind: "failedTerms"; readonly words: readonly string[] }
   /** A request of this page. `words` are what was asked, then the value that was read or the error. */
   | {
-    readonly kind: "wrote" | "writeFailed" | "read" | "readFailed" | "deleted" | "deleteFailed";
+    readonly kind:
+      | "wrote"
+      | "writeFailed"
+      | "read"
+      | "readFailed"
+      | "deleted"
+      | "deletedNothing"
+      | "deleteFailed";
     readonly name: string;
     readonly words: readonly string[];
   }
@@ -46,7 +55,8 @@ export type ObservedEvent =
   | { readonly kind: "tookPart"; readonly name: string }
   | { readonly kind: "discarded"; readonly name: string; readonly first: number; readonly last: number }
   | { readonly kind: "added"; readonly name: string; readonly isLearner: boolean }
-  | { readonly kind: "started"; readonly name: string }
+  /** `words` are the ID under which it was announced, if it had no name then. */
+  | { readonly kind: "started"; readonly name: string; readonly words: readonly string[] }
   | { readonly kind: "promoted"; readonly name: string }
   | { readonly kind: "removed"; readonly name: string }
   /** A member with a trace stream reported a vote, granted or refused; `name` is the voter's. */
@@ -72,6 +82,8 @@ export interface Reading {
 }
 
 const EVENT_COUNT_MAX = 300;
+/** A member gets its name when it starts. One that is started together with its addition takes less than this. */
+const NAME_WAIT_MS_MAX = 5_000;
 
 export class EventObserver {
   #entries: EventEntry[] = [];
@@ -83,6 +95,13 @@ export class EventObserver {
   /** The newest term in which a leader, and a vote, were seen. */
   #ledTerm: number | null = null;
   #votedTerm: number | null = null;
+  /** The added members that wait for their names, as they were first listed. */
+  readonly #newcomers = new Map<HexId, { readonly node: AttachedNode; readonly atMs: number }>();
+  readonly #isStartedOver: boolean;
+
+  constructor(isStartedOver = false) {
+    this.#isStartedOver = isStartedOver;
+  }
 
   get entries(): readonly EventEntry[] {
     return this.#entries;
@@ -97,8 +116,10 @@ export class EventObserver {
     if (this.#nodes === null) {
       if (!hasStatus(reading)) return;
       this.#add(nowMs, { kind: "attached", members: reading.nodes.filter(({ id }) => id !== null).length });
+      if (this.#isStartedOver) this.#add(nowMs, { kind: "startedOver" });
     }
-    const { cuts = this.#cuts, nodes } = reading;
+    const { cuts = this.#cuts } = reading;
+    const nodes = reading.nodes.filter((node) => !this.#awaitsName(node, nowMs));
     const before = this.#nodes ?? nodes;
     const silent = nodes.filter(({ id, state }) =>
       id !== null && state === "silent" && before.some((old) => old.id === id && responds(old))
@@ -106,11 +127,22 @@ export class EventObserver {
     for (const { id, name } of silent.sort((a, b) => lastHeardMs(a.id!) - lastHeardMs(b.id!))) {
       this.#add(Math.min(lastHeardMs(id!), nowMs), { kind: "silent", name });
     }
-    if (JSON.stringify(cuts) !== JSON.stringify(this.#cuts)) {
-      this.#add(nowMs, { kind: "links", cuts: this.#cuts = cuts, names: nodes.map(({ name }) => name) });
+    if (textOf(cuts) !== textOf(this.#cuts)) {
+      this.#add(nowMs, {
+        kind: "links",
+        cuts: this.#cuts = cuts,
+        names: reading.nodes.map(({ name }) => name),
+      });
     }
     this.#addMemberEvents(before, nodes, nowMs);
     this.#nodes = nodes;
+  }
+
+  #awaitsName(node: AttachedNode, nowMs: number): boolean {
+    const isNew = this.#nodes !== null && !this.#nodes.some(({ id }) => id === node.id);
+    if (node.id === null || !isNew || !isUnnamed(node)) return false;
+    if (!this.#newcomers.has(node.id)) this.#newcomers.set(node.id, { node, atMs: nowMs });
+    return nowMs - this.#newcomers.get(node.id)!.atMs < NAME_WAIT_MS_MAX;
   }
 
   /** Whether a reading has another leader or term than the last that was taken in. */
@@ -159,17 +191,17 @@ export class EventObserver {
     }
     for (const node of after) {
       if (node.id === null) continue;
-      const old = known.get(node.id);
-      if (old === undefined) {
-        // An address that is identified for the first time is not a new member.
-        if (!before.some(({ id, endpoint }) => id === null && endpoint === node.endpoint)) {
-          this.#add(nowMs, { kind: "added", name: node.name, isLearner: node.isLearner });
-        }
-        continue;
+      const { name } = node, asAdded = this.#newcomers.get(node.id)?.node;
+      this.#newcomers.delete(node.id);
+      // An address that is identified for the first time is not a new member.
+      const wasAddress = before.some(({ id, endpoint }) => id === null && endpoint === node.endpoint);
+      if (!known.has(node.id) && (asAdded !== undefined || !wasAddress)) {
+        this.#add(nowMs, { kind: "added", name, isLearner: (asAdded ?? node).isLearner });
       }
-      const { name } = node;
-      if (old.state === "unstarted" && node.state !== "unstarted") {
-        this.#add(nowMs, { kind: "started", name });
+      const old = known.get(node.id) ?? asAdded;
+      if (old === undefined) continue;
+      if (isUnnamed(old) && !isUnnamed(node)) {
+        this.#add(nowMs, { kind: "started", name, words: asAdded ? [] : [old.name] });
       }
       if (old.isLearner && !node.isLearner) this.#add(nowMs, { kind: "promoted", name });
       if (old.state === node.state) continue;
@@ -181,6 +213,11 @@ export class EventObserver {
   #add(atMs: number, what: ObservedEvent): void {
     this.#entries = [...this.#entries, { number: this.#nextNumber++, atMs, what }].slice(-EVENT_COUNT_MAX);
   }
+}
+
+/** Two sources may list the same cuts in different orders. */
+function textOf(cuts: readonly LinkCut[]): string {
+  return JSON.stringify(cuts.map(({ from, to }) => JSON.stringify([from, to])).sort());
 }
 
 function responds({ state }: AttachedNode): boolean {

@@ -31,6 +31,10 @@ export function requestEvent(request: KeyRequest, answer: RequestResult<Json>): 
   if (answer.kind !== "ok" || readHeader(answer.value) === null) {
     return { kind: failed, name, words: [what, failureOf(answer)] };
   }
+  // The gateway leaves out a count of 0.
+  if (verb === "delete" && !Number(answer.value["deleted"])) {
+    return { kind: "deletedNothing", name, words: [what] };
+  }
   const rows = verb === "get" ? readKeyPage(answer.value)?.rows ?? [] : [];
   return { kind: done, name, words: [what, ...rows.map((row) => short(row.value))] };
 }

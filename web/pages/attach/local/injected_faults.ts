@@ -2,6 +2,7 @@
 // repair, instead of guessing at causes as it must for other clusters.
 
 import type { MemberId } from "#core/base/ids.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import type { LocalCommand, LocalStatus } from "#core/cluster/local_status.ts";
 import type { Advice } from "../advice/steps.ts";
 
@@ -12,10 +13,16 @@ export interface InjectedFault {
   readonly repair: readonly LocalCommand[];
 }
 
+/** What `cluster start` or `cluster view` reports of the faults, or else the members' traces. */
+export type FaultStatus = Pick<
+  LocalStatus,
+  "members" | "wiped" | "cuts" | "delays" | "isByHand" | "hasRelays" | "unmanaged"
+>;
+
 type Member = LocalStatus["members"][number];
 
 export function injectedFaults(
-  { members, wiped, cuts, delays, isByHand }: LocalStatus,
+  { members, wiped, cuts, delays, isByHand }: FaultStatus,
 ): readonly InjectedFault[] {
   const namesOf = (matches: (member: Member) => boolean) =>
     members.filter(matches).map(({ name }) => name as MemberId);
@@ -56,7 +63,7 @@ function replacementOf(members: readonly Member[]): LocalCommand[] {
 }
 
 /** Whether `cluster start` already knows the cause of the problem, which makes the advice unnecessary. */
-export function isExplained(advice: Advice, status: LocalStatus): boolean {
+export function isExplained(advice: Advice, status: FaultStatus): boolean {
   const faults = injectedFaults(status);
   if (status.isByHand) {
     return status.cuts.length > 0 && (advice.kind === "cutOff" || advice.kind === "noLeader");
@@ -73,4 +80,14 @@ export function isExplained(advice: Advice, status: LocalStatus): boolean {
     default:
       return false;
   }
+}
+
+/** Draws the cuts and delays, which name their members. */
+export function withLinkFaults(frame: ClusterFrame, { cuts, delays }: FaultStatus): ClusterFrame {
+  const idOf = (name: string) => frame.members.find((member) => member.name === name)?.id;
+  const withIds = <Link extends { readonly from: MemberId; readonly to: MemberId }>(link: Link) => {
+    const [from, to] = [idOf(link.from), idOf(link.to)];
+    return from === undefined || to === undefined ? [] : [{ ...link, from, to }];
+  };
+  return { ...frame, cuts: cuts.flatMap(withIds), troubles: delays.flatMap(withIds) };
 }

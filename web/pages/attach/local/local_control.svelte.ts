@@ -22,6 +22,12 @@ import { pause } from "../connection/pause.ts";
 /** The status is polled because the cluster can also be changed from a terminal. */
 const POLL_INTERVAL_MS = 500;
 
+/** An action that deletes a member's data. */
+export interface Deletion {
+  readonly kind: "remove" | "wipe";
+  readonly name: string;
+}
+
 export class LocalControl {
   /** Null while the runner does not answer. */
   status: LocalStatus | null = $state.raw(null);
@@ -31,6 +37,8 @@ export class LocalControl {
   isByHand = $state(false);
   /** For membership changes, if authentication is on. */
   login: Login | null = null;
+  /** It waits for the visitor's consent. */
+  deletion: Deletion | null = $state.raw(null);
   polledAtMs = 0;
   #changeCount = $state(0);
   readonly isChanging: boolean = $derived(this.#changeCount > 0);
@@ -50,26 +58,35 @@ export class LocalControl {
     this.#url = `${url}/cluster`;
   }
 
-  /**
-   * Keeps `status` up to date.
-   * @returns false if the runner does not answer at first.
-   */
-  async follow(signal: AbortSignal): Promise<boolean> {
-    const refresh = () => this.#ask({ signal }).catch(() => void (signal.aborted || (this.status = null)));
-    await refresh();
-    if (this.status === null) return false;
-    void (async () => {
-      while (await pause(POLL_INTERVAL_MS, signal), !signal.aborted) await refresh();
-    })();
-    return true;
+  /** @returns whether the command answers. */
+  async refresh(signal?: AbortSignal): Promise<boolean> {
+    await this.#ask({ signal }).catch(() => void (signal?.aborted || (this.status = null)));
+    return this.status !== null;
   }
 
-  /** Sends commands after replacing their member IDs with names, which the runner expects. */
+  /** Keeps `status` up to date. */
+  async follow(signal: AbortSignal): Promise<void> {
+    while (await pause(POLL_INTERVAL_MS, signal), !signal.aborted) await this.refresh(signal);
+  }
+
+  /** Sends commands after replacing their member IDs with names, which the runner expects. A deletion waits. */
   act(commands: readonly ClusterCommand[], { members }: ClusterFrame): Promise<void> {
     const named = (
       [field, value]: [string, unknown],
     ) => [field, MEMBER_FIELDS.includes(field) ? members.find(({ id }) => id === value)?.name : value];
-    return this.send(commands.map((command) => Object.fromEntries(Object.entries(command).map(named))));
+    const all: LocalCommand[] = commands.map((command) =>
+      Object.fromEntries(Object.entries(command).map(named))
+    );
+    const deletion = all.find((command) => command.kind === "remove" || command.kind === "wipe");
+    if (deletion === undefined) return this.send(all);
+    this.deletion = { kind: deletion.kind, name: deletion.member };
+    return Promise.resolve();
+  }
+
+  async confirmDeletion(): Promise<void> {
+    const { deletion } = this;
+    this.deletion = null;
+    if (deletion !== null) await this.send([{ kind: deletion.kind, member: deletion.name as MemberId }]);
   }
 
   /** @param commands must identify members by name. */
@@ -84,21 +101,13 @@ export class LocalControl {
     }
   }
 
-  /** Adds what the members cannot report: their sites, their links, and why they are silent. */
+  /** Adds what the members cannot report: their sites, and why they are silent. */
   complete(frame: ClusterFrame): ClusterFrame {
     if (this.status === null) return frame;
-    const { members, cuts, delays, layout, hasRelays, holdsFaults, nextName } = this.status;
+    const { members, layout, hasRelays, holdsFaults, nextName } = this.status;
     const actions = this.runner === null
       ? members.length > 0 ? LINK_ACTIONS : []
       : [...PROCESS_ACTIONS, ...(hasRelays ? RELAY_ACTIONS : holdsFaults ? LINK_ACTIONS : [])];
-    const idOf = (name: string) => frame.members.find((member) => member.name === name)?.id;
-    const withIds = <Link extends { readonly from: MemberId; readonly to: MemberId }>(
-      links: readonly Link[],
-    ) =>
-      links.flatMap((link) => {
-        const [from, to] = [idOf(link.from), idOf(link.to)];
-        return from === undefined || to === undefined ? [] : [{ ...link, from, to }];
-      });
     const stateOf = ({ name, state, view }: HostedMember): HostedMember["state"] => {
       const process = this.runner?.members.find((member) => member.name === name);
       if (process === undefined) return state;
@@ -114,8 +123,6 @@ export class LocalControl {
       ...frame,
       members: frame.members.map((member) => ({ ...member, state: stateOf(member) })),
       nextName,
-      cuts: withIds(cuts),
-      troubles: withIds(delays),
       ...(layout.sites.length > 1 && { layout }),
       reported: { ...frame.reported!, ...(actions.length > 0 && { actions }) },
     };

@@ -209,12 +209,11 @@ function ask(event: KeyboardEvent): void {
 
 <style>
 .list {
-  flex: 1 1 auto;
-  min-height: 150px;
+  flex: 1 0 auto;
 }
 .rows {
-  flex: 1;
-  min-height: 80px;
+  flex: 1 0 80px;
+  min-height: 0;
 }
 table {
   table-layout: fixed;
@@ -264,10 +263,8 @@ form {
   grid-template-columns: repeat(3, 1fr);
 }
 @media (max-width: 959.9px) {
-  .list {
-    min-height: 0;
-  }
   .rows {
+    flex: none;
     max-height: 300px;
   }
   td button {

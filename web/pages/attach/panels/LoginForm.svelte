@@ -1,11 +1,13 @@
 <script lang="ts">
 // Asks for a login when the attached cluster turns out to need one.
+import { getPage } from "#web/app/page.svelte.ts";
 import { getAttachment } from "../attachment.svelte.ts";
 import type { LoginProblem } from "../connection/login.ts";
 import { getWords } from "../words.svelte.ts";
 import { announced } from "#web/kit/announced.ts";
 
 let { problem }: { problem: LoginProblem } = $props();
+const page = getPage();
 const attachment = getAttachment();
 const words = getWords();
 const text = $derived(words.text);
@@ -14,6 +16,7 @@ let password = $state("");
 
 function submit(event: SubmitEvent): void {
   event.preventDefault();
+  page.dismissNotice();
   attachment.logIn({ name, password });
 }
 </script>

@@ -131,6 +131,7 @@ const promote = (node: AttachedNode) =>
             role="alertdialog"
             aria-label={text.removeAsk(node.name)}>
             <p>{text.removeAsk(node.name)}</p>
+            {#if runner}<p>{text.deletesData}</p>{/if}
             {#if risk}<p><b>{advice.removalRisk(risk)}</b></p>{/if}
             <button type="button" class="btn sm" disabled={isBusy} onclick={() => remove(node)}>
               {text.removeYes}

@@ -1,7 +1,8 @@
 <script lang="ts">
-// What the members do not report.
+// What the members do not report, and what the page cannot do.
 import CodeText from "#web/kit/CodeText.svelte";
 import { getAttachment } from "../attachment.svelte.ts";
+import { isLoopback } from "../connection/endpoints.ts";
 import { getWords } from "../words.svelte.ts";
 
 const attachment = getAttachment();
@@ -11,10 +12,16 @@ const text = $derived(words.text);
 const untraced = $derived(
   attachment.nodes.find((node) => node.state === "answers" && attachment.of(node)?.release?.trace === null),
 );
+/** No page may inject a fault without the secret in the address that a command prints. */
+const lacksButtons = $derived(
+  attachment.control === null &&
+    attachment.own.some(({ endpoint, release }) => release?.trace && isLoopback(new URL(endpoint).hostname)),
+);
 </script>
 
 {#if !attachment.loginProblem}
   <div class="small-label vstack gap-4 no-shrink">
+    {#if lacksButtons}<p><CodeText text={text.forFaults} /></p>{/if}
     {#if untraced}
       <details>
         <summary>{text.log.notDrawn}</summary>

@@ -75,7 +75,7 @@ function retry(endpoint: string): void {
     </div>
   {/each}
   {#if loginProblem}<LoginForm problem={loginProblem} />{/if}
-  {#if control}<InjectedFaults {control} />{/if}
+  <InjectedFaults />
   <SlowDiskNote />
   {#each problems as { endpoint, message, hint } (endpoint)}
     <p class="warn break-anywhere" {@attach announced}>

@@ -14,6 +14,7 @@ import AttachPane from "../panels/AttachPane.svelte";
 import { getWords } from "../words.svelte.ts";
 import AttachBar from "./AttachBar.svelte";
 import type { AttachedCluster } from "./attached_cluster.ts";
+import ConfirmDeletion from "./ConfirmDeletion.svelte";
 import LinkRates from "./LinkRates.svelte";
 import LiveFootnote from "./LiveFootnote.svelte";
 import LiveNotes from "./LiveNotes.svelte";
@@ -68,4 +69,7 @@ function handleKey(event: KeyboardEvent): void {
 {#if page.phone}<PhoneShell source={{ bar, notes, footnote, panel, overStage }} />
 {:else}<AppShell source={{ bar, notes, footnote, panel, overStage }} />{/if}
 <ActionMenu />
+{#if attachment.control?.deletion}<ConfirmDeletion
+    control={attachment.control}
+    deletion={attachment.control.deletion} />{/if}
 <Narration />

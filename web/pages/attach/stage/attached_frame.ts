@@ -12,6 +12,7 @@ import type { EndpointWatch } from "../connection/endpoint_watch.svelte.ts";
 import { hostOf } from "../connection/endpoints.ts";
 import { labelOf, reportedRole } from "../connection/member_reading.ts";
 import { type AlignedReport, drawnCommit, isTrace } from "../connection/report_aligner.ts";
+import { withLinkFaults } from "../local/injected_faults.ts";
 import { plannedTiming } from "#core/cluster/timing.ts";
 
 /** Its times are milliseconds since 1970, by the page's clock. */
@@ -50,7 +51,7 @@ export function agreedFrame(attachment: Attachment): ClusterFrame {
 }
 
 function frameOf(
-  { control }: Attachment,
+  { control, faultStatus }: Attachment,
   members: readonly HostedMember[],
   reported: NonNullable<ClusterFrame["reported"]>,
 ): ClusterFrame {
@@ -66,7 +67,8 @@ function frameOf(
     returned: null,
     reported,
   };
-  return control?.complete(frame) ?? frame;
+  const drawn = faultStatus === null ? frame : withLinkFaults(frame, faultStatus);
+  return control?.complete(drawn) ?? drawn;
 }
 
 function hosted(node: AttachedNode, view: MemberView | null): HostedMember {

@@ -21,11 +21,16 @@ export async function requestAt(
   request: ClientRequest,
 ): Promise<ClientResponse> {
   if (request.kind !== "put" && request.kind !== "range") throw new NotSent(TAB_REASONS.needsSimulator());
-  const node = attachment.nodes.find(({ name, id }) =>
-    at === null ? id === attachment.leader?.id : name === at
+  if (attachment.loginProblem !== null) throw new NotSent(TAB_REASONS.needsLogin());
+  const leader = attachment.nodes.find(({ id, state }) =>
+    id === attachment.leader?.id && state === "answers"
   );
+  // Without a leader, any member takes the request, and its response says what became of it.
+  const node = at === null
+    ? leader ?? attachment.nodes.find(({ state }) => state === "answers")
+    : attachment.nodes.find(({ name }) => name === at);
   const watch = node && attachment.of(node);
-  if (!watch?.answers) throw new NotSent(at === null ? TAB_REASONS.noneRuns() : TAB_REASONS.cannotAnswer(at));
+  if (!watch?.answers) throw new NotSent(at === null ? TAB_REASONS.noneResponds() : TAB_REASONS.isSilent(at));
   const isPut = request.kind === "put", key = fromUtf8(request.key);
   const more = isPut ? { value: encodeKey(fromUtf8(request.value)) } : { serializable: request.serializable };
   const body = { key: encodeKey(key), ...more };

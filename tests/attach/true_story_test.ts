@@ -1,0 +1,177 @@
+// The live view in the cases that learners meet: starting over, a partition without `cluster view`, a new member,
+// a deletion, and a login.
+
+import assert from "node:assert/strict";
+import type { Page } from "playwright-core";
+import { pageTest, pageWalk } from "../support/in_process.ts";
+import { accountOf } from "../support/page_parts.ts";
+import { expect } from "../support/shown.ts";
+import { connect, untilWhole } from "./attach_steps.ts";
+import { MockMembers } from "./mock_members.ts";
+
+const COMMAND = `http://127.0.0.1:99/${"0".repeat(32)}`;
+const STARTED_OVER = /was started over/;
+
+async function attach(page: Page, url: string, state = {}): Promise<MockMembers> {
+  const members = Object.assign(new MockMembers(page), state);
+  await connect(page, url, members.endpoints);
+  await untilWhole(page, 3);
+  await members.polled();
+  return members;
+}
+
+/** Stands for `cluster view` or `cluster start`. Its status is null once it has stopped. */
+async function attachThrough(page: Page, url: string, kind: "view" | "control") {
+  const members = new MockMembers(page), { tab } = page, toMembers = tab.onFetch;
+  const status = {
+    members: [1, 2, 3].map((at) => ({
+      name: `n${at}`,
+      site: "A",
+      clientUrl: `http://127.0.0.1:${at}`,
+      running: true,
+    })),
+    ...{ cuts: [], delays: [], wiped: [], unmanaged: [], layout: { sites: [], roundTrips: [] } },
+    ...kind === "view" ? { isByHand: true, endpoints: members.endpoints } : { hasRelays: true },
+  };
+  const command = { status, received: [] };
+  tab.onFetch = (address, init) => {
+    if (!address.startsWith(COMMAND)) return toMembers(address, init);
+    if (init.body) command.received.push(...JSON.parse(init.body));
+    return command.status ? Promise.resolve(Response.json(command.status)) : Promise.reject(new TypeError());
+  };
+  await page.goto(`${url}#/attach?${new URLSearchParams({ [kind]: COMMAND })}`);
+  await untilWhole(page, 3);
+  return { members, command };
+}
+
+async function restart(page: Page, members: MockMembers, state: object, numbers = [1, 2, 3]): Promise<void> {
+  for (const number of numbers) members.stopped.add(number);
+  for (const number of numbers) await accountOf(page).getByText(`n${number} stopped responding.`).waitFor();
+  Object.assign(members, state).stopped.clear();
+}
+
+for (
+  const [sign, state] of Object.entries({
+    "a lower term": { term: 2, index: 50 },
+    "a leader with a shorter log": { term: 3, index: 4 },
+    "another cluster ID": { term: 3, index: 50, clusterIds: new Map([[1, 7], [2, 7], [3, 7]]) },
+  })
+) {
+  pageWalk(
+    `${sign} shows that the cluster was started over, and the page forgets the old one`,
+    1,
+    async ({ page, url }) => {
+      const members = await attach(page, url, { term: 3, index: 20 }), account = accountOf(page);
+
+      await restart(page, members, state);
+      await account.getByText(STARTED_OVER).waitFor();
+      await members.polled();
+      Object.assign(members, { leader: 2, term: members.term + 1 });
+
+      await account.getByText(`n2 was elected in term ${members.term}`).waitFor();
+      assert.doesNotMatch(await account.innerText(), /responding|responded|removed/);
+    },
+  );
+}
+
+pageWalk(
+  "a restart on the same data, and one member in the wrong folder, keep the story",
+  1,
+  async ({ page, url }) => {
+    const members = await attach(page, url, { term: 3, index: 20 });
+
+    await restart(page, members, { term: 4, index: 18 });
+    await accountOf(page).getByText("n1 responded again.").waitFor();
+    members.index = 21;
+    await members.polled();
+    await restart(page, members, { clusterIds: new Map([[1, 7]]) }, [1]);
+    await page.getByText("belongs to another cluster").waitFor();
+
+    assert.doesNotMatch(await accountOf(page).innerText(), STARTED_OVER);
+  },
+);
+
+pageTest(
+  "a partition outlives cluster view, and is shown with its command until it heals",
+  "blank",
+  async ({ page, url }) => {
+    const { members, command } = await attachThrough(page, url, "view");
+    const cutsOf = (own: string, others: readonly string[]) =>
+      others.flatMap((other) => [{ from: own, to: other }, { from: other, to: own }]);
+    members.faults.set(1, { cuts: cutsOf("1", ["3", "2"]), delays: [], cutAtMs: 0 });
+    members.beat(1);
+    command.status.cuts = cutsOf("n1", ["n2", "n3"]);
+    await page.getByRole("button", { name: "Reconnect" }).waitFor();
+
+    command.status = null;
+
+    await page.getByText("cluster view has stopped").waitFor();
+    await page.locator("[data-heal-command]").getByText("cluster run heal").waitFor();
+    await page.locator("[data-fault]").getByText("n1 is isolated.").waitFor();
+    await page.locator(".stage .wall").first().waitFor({ state: "attached" });
+    await members.polled();
+    await expect(accountOf(page).getByText(/You cut off n1/)).toHaveCount(1);
+    await expect(page.getByRole("button", { name: /^(Heal|Reconnect)/ })).toHaveCount(0);
+
+    members.faults.clear();
+    members.beat(1);
+    await page.locator("[data-heal-command]").waitFor({ state: "detached" });
+    await accountOf(page).getByText("You healed the network.").waitFor();
+  },
+);
+
+pageWalk("an added member is named, at once or when it starts", 1, async ({ page, url }) => {
+  const members = await attach(page, url), account = accountOf(page);
+  const add = (number: number) => {
+    members.unstarted.add(number);
+    members.listed = [...members.listed, number];
+  };
+
+  add(4);
+  await page.locator("[data-member]").nth(3).waitFor();
+  await members.polled();
+  members.unstarted.clear();
+  await account.getByText("n4 was added.").waitFor();
+
+  add(5);
+  await account.getByText("5 was added.").waitFor();
+  members.unstarted.clear();
+  await account.getByText("Member 5 started as n5.").waitFor();
+  assert.doesNotMatch(await account.innerText(), /\b4 was added/);
+});
+
+pageWalk("a real member's data is deleted only after the visitor has agreed", 1, async ({ page, url }) => {
+  const { command } = await attachThrough(page, url, "control"), dialog = page.getByRole("dialog");
+  const ask = async () => {
+    await page.locator("[data-member=n3]").press("Enter");
+    await page.getByRole("menuitem", { name: /^Remove/ }).click();
+    await dialog.getByText("deletes its data").waitFor();
+  };
+
+  await ask();
+  await dialog.getByRole("button", { name: "Keep it" }).last().click();
+  await dialog.waitFor({ state: "detached" });
+  assert.deepEqual(command.received, []);
+
+  await ask();
+  await dialog.getByRole("button", { name: "Remove it" }).click();
+  await dialog.waitFor({ state: "detached" });
+  assert.deepEqual(command.received, [{ kind: "remove", member: "n3" }]);
+});
+
+pageWalk("a write without a login says so, until the visitor logs in", 1, async ({ page, url }) => {
+  const { members } = await attachThrough(page, url, "view"),
+    notice = page.getByText(/log in first/i).first();
+  const denied = () => Response.json({ message: "etcdserver: user name is empty", code: 3 }, { status: 400 });
+  members.answers.set("/v3/maintenance/status", denied).set("/v3/auth/authenticate", { token: "t" });
+  await page.getByText("Authentication is on.").waitFor();
+
+  await page.getByRole("button", { name: /^Write/ }).first().click();
+  await notice.waitFor();
+
+  members.answers.delete("/v3/maintenance/status");
+  await page.getByLabel("Password").fill("secret");
+  await page.getByRole("button", { name: "Log in" }).click();
+  await untilWhole(page, 3);
+  await expect(page.getByText(/log in first/i)).toHaveCount(0);
+});
