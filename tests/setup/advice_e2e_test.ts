@@ -65,6 +65,7 @@ else {
     withBench(async (bench) => {
       await page.goto(`${url}#/lab`);
       const advised = await describeCluster(page);
+      await page.locator("[data-fold=fit]").click();
       const memory = await page.getByText(/^Expect .* of memory/).innerText();
       assert.deepEqual(advised, [
         "--heartbeat-interval=130",

@@ -156,6 +156,7 @@ browserTest("at 200% zoom, a puzzle is not squeezed into a strip", "blank", asyn
 browserTest("forced colours keep the chosen rows of Sizing", "blank", async ({ page, url }) => {
   await page.emulateMedia({ forcedColors: "active" });
   await page.goto(`${url}#/lab`);
+  await page.locator("[data-fold=survive]").click();
 
   for (const row of ["[data-tolerance] tr.chosen", "tr.selected"]) {
     await expect(page.locator(row).first()).toHaveCSS("outline-style", "solid");

@@ -108,7 +108,7 @@ browserTest("the guide has the site's menu, theme switch and search", "blank", a
   await search("计算器", "page");
 
   await page.waitForURL(`${url}?lang=zh#/lab`);
-  await page.locator("html[data-theme=dark] [data-answer=fit]").waitFor();
+  await page.locator("html[data-theme=dark] [data-sheet]").waitFor();
 });
 
 browserTest(

@@ -31,7 +31,7 @@ const printScale = $derived.by(() => {
     sheet.siteCount +
     printPlacement(result.description.placement).length / 15 +
     words.join().length / 70;
-  return Math.min(1, Math.sqrt(27 / lineCount));
+  return Math.min(1, Math.sqrt(23 / lineCount));
 });
 </script>
 
