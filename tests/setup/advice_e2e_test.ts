@@ -32,7 +32,7 @@ async function describeCluster(page: Page): Promise<string[]> {
   for (const [name, value] of Object.entries(fields)) {
     await page.getByRole("textbox", { name, exact: true }).fill(value);
   }
-  return (await page.locator("[data-answer] pre.well").allInnerTexts()).join("\n").split("\n");
+  return (await page.locator("[data-flags] pre").allInnerTexts()).join("\n").split("\n");
 }
 
 async function assertTabsHave(page: Page, flags: readonly string[]): Promise<void> {
@@ -112,10 +112,11 @@ else {
       await page.waitForURL(/srv/);
       await page.reload();
       await page.getByRole("link", { name: "What does 1+1+1 survive?" }).click();
+      await page.locator("[data-fold=fit]").click();
       await page.getByText("These settings are enough.").waitFor();
       await page.getByText(memory).waitFor();
       assert.deepEqual(
-        (await page.locator("[data-answer] pre.well").allInnerTexts()).join("\n").split("\n"),
+        (await page.locator("[data-flags] pre").allInnerTexts()).join("\n").split("\n"),
         advised,
       );
       await page.getByRole("link", { name: "Set it up" }).click();

@@ -10,7 +10,7 @@ import { speedAnswer } from "#core/teaching/sizing/answers/speed.ts";
 import { capacityOf } from "#core/teaching/sizing/model/capacity.ts";
 import { healthyLatenciesMs } from "#core/teaching/sizing/model/client_view.ts";
 import { footprintOf } from "#core/teaching/sizing/model/footprint.ts";
-import { describe, describeText, type Fields } from "#core/teaching/sizing/model/description.ts";
+import { describe, describeText, type Fields, withSites } from "#core/teaching/sizing/model/description.ts";
 import { spreadOver } from "#core/teaching/sizing/model/sizes_compared.ts";
 import { formFromQuery, formToQuery as setupQueryOf, sitesOf, withTutorial } from "#web/pages/setup/form.ts";
 import { descriptionOf } from "#web/pages/setup/sizing_link.ts";
@@ -230,4 +230,10 @@ Deno.test("the whole description returns from Set up, with the advice entered", 
       link,
     );
   }
+});
+
+Deno.test("a released link's compared placement keeps the default round trips that it has always shown", () => {
+  const compared = withSites(opened("sites=3+2&vs=2+2+1&rtt=190"), placementOf([2, 2, 1]).sites);
+
+  assert.equal(printRoundTrips(compared.placement, "all"), "A-B=190,A-C=30,B-C=30,local=0.5");
 });

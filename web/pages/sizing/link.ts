@@ -148,7 +148,9 @@ function roundTripsIn(
   }
   // A pair that a link leaves out has its default, even where the page would assume another value.
   const assumed = new Map(
-    missingAmong(sites.length).map((pair) => [pair.join("-"), defaultRoundTripMs(...pair)]),
+    missingAmong(allSitesOf(sites, compared).length).map((
+      pair,
+    ) => [pair.join("-"), defaultRoundTripMs(...pair)]),
   );
   for (const pair of ALL_PAIRS.filter((pair) => query.get("assumed")?.includes(lettersOf(pair)))) {
     const key = pair.join("-");

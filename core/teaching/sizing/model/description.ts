@@ -6,6 +6,7 @@ import {
   type Placement,
   placementOf,
   type Site,
+  SITE_COUNT_MAX,
   siteIndexOf,
   sitePairs,
 } from "#core/cluster/sites/placement.ts";
@@ -220,7 +221,8 @@ export function statedFor({ stated, placement, leader }: Description, sites: rea
   const indexes = matchedSites(placement.sites, sites);
   const roundTrips = reindexed(stated.roundTrips, indexes);
   const before = sitePairs(sites.length).flatMap(([a, b]) => {
-    const ms = placement.roundTripsMs[indexes[a]!]?.[indexes[b]!];
+    const [from, to] = [indexes[a]!, indexes[b]!].sort();
+    const ms = placement.roundTripsMs[from!]?.[to!] ?? stated.guesses?.get(`${from}-${to}`);
     return ms === undefined ? [] : [[`${a}-${b}`, ms] as const];
   });
   const hasLeader = statedValue(stated, "leader") !== null;
@@ -232,8 +234,10 @@ export function statedFor({ stated, placement, leader }: Description, sites: rea
 
 /** Adds those of `guesses` that are not stated, unless the description would assume the same by itself. */
 export function withGuesses(stated: Stated, guesses: StatedRoundTrips): Stated {
-  const { roundTripsMs } = placementWith(stated.sites, stated.roundTrips);
-  const missing = sitePairs(stated.sites.length).flatMap(([a, b]) => {
+  if (guesses.size === 0) return stated;
+  // A guess may be for a site that only a compared placement has.
+  const { roundTripsMs } = placementWith(new Array(SITE_COUNT_MAX).fill(1), stated.roundTrips);
+  const missing = sitePairs(SITE_COUNT_MAX).flatMap(([a, b]) => {
     const ms = guesses.get(`${a}-${b}`);
     const isOpen = ms !== undefined && statedRoundTripMs(stated.roundTrips, [a, b]) === undefined;
     return isOpen ? [{ key: `${a}-${b}`, ms, differs: ms !== roundTripsMs[a]![b] }] : [];
