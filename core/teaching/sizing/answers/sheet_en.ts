@@ -114,7 +114,7 @@ export const SHEET_EN = {
       title: `an election can move the leader to ${listed(farSites, "or")}`,
       text: `Writes from ${site} then take ${
         farSites.length > 1 ? "up to " : ""
-      }${slowMs} ms instead of ${usualMs}. When this alert fires, run \`etcdctl move-leader\`.`,
+      }${slowMs} ms instead of ${usualMs}. When this alert fires, run \`etcdctl move-leader\` on the leader.`,
     }),
     site: (names: readonly string[]) => `losing site ${listed(names, "or")} stops all writes`,
     members: (count: number) => `losing ${counted(count, "voter")} stops all writes`,

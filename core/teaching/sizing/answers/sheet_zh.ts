@@ -90,7 +90,7 @@ export const SHEET_ZH: SheetStrings = {
       title: `选举可能让领导者落到 ${listed(farSites, "或", "、")}`,
       text: `那时从 ${site} 写入${
         farSites.length > 1 ? "最多" : ""
-      }需要 ${slowMs} ms，而不是 ${usualMs} ms。这条告警触发时，请运行 \`etcdctl move-leader\`。`,
+      }需要 ${slowMs} ms，而不是 ${usualMs} ms。这条告警触发时，请在领导者上运行 \`etcdctl move-leader\`。`,
     }),
     site: (names) => `站点 ${listed(names, "或", "、")} 故障会让写入全部停止`,
     members: (count) => `${spelledCount(count)}投票成员故障会让写入全部停止`,
