@@ -30,6 +30,7 @@ const REFUSED = {
   "两台，三个节点": "“台” and “节点”",
   "三台，三副本": "“台” and “副本”",
   "2 DCs of 3 nodes": "“2 DCs” and “3 nodes”",
+  "New York, Oslo": "“New York” cannot name a site",
   "两地三中心": "How many members",
   "5 nodes in 3 regions or so": "“or”",
 };

@@ -138,6 +138,7 @@ export class Setup {
     const edited = isUrl ? this.form.machines : this.typed.machines;
     const machines = edited.map((machine, at) => at === place ? { ...machine, ...cut } : machine);
     this.typed = { ...this.typed, machines };
+    if (isUrl && this.#isForProduction) this.isSchemeChosen = true;
     // Keep this machine selected while it is being renamed.
     if (this.machine === before) this.machine = machines[place]?.name ?? null;
   }

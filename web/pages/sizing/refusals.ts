@@ -2,7 +2,7 @@
 
 import type { Reason } from "#core/base/reason.ts";
 import { ROUND_TRIP_MS_MAX } from "#core/cluster/sites/placement.ts";
-import { parsePlacement } from "#core/cluster/sites/placement_text.ts";
+import { parsePlacement, parseSiteNames } from "#core/cluster/sites/placement_text.ts";
 import type { Refusal } from "#web/kit/edits.svelte.ts";
 import type { SizingStrings } from "./en.ts";
 import type { NamedRoundTrips, Said } from "./said.ts";
@@ -37,7 +37,10 @@ export function withRoundTrip(roundTrips: NamedRoundTrips, key: string, ms: numb
 
 export function placementError(text: string): Reason | null {
   const parsed = parsePlacement(text);
-  return parsed.ok ? null : parsed.error;
+  if (parsed.ok) return null;
+  // In a list without counts, such as "New York, London", the problem is a name.
+  const named = /^\D+[,，、]\D+$/.test(text) ? parseSiteNames(text) : null;
+  return named?.ok === false && named.error.kind === "siteNameInvalid" ? named.error : parsed.error;
 }
 
 /** The label of the field, and why its text is refused. */
