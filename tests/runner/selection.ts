@@ -52,6 +52,8 @@ const LONG_FORMS: readonly TestRun[] = [
   { file: "tests/web/actions/presses_e2e_test.ts", args: ["--all"] },
   { file: "extras/write_raft/tests/whole_algorithm/check_whole_slow_test.ts", args: ["--all"] },
   { file: "extras/incidents/tests/real_incidents_e2e_test.ts", args: ["--all"] },
+  { file: "tests/web/accessibility/lessons_by_ear_slow_test.ts", args: ["--all"] },
+  { file: "tests/sizing/choice_test.ts", args: ["--all"] },
   { file: "tests/sizing/real_etcd_e2e_test.ts", args: ["--all"] },
   { file: "tests/sizing/verify_e2e_test.ts", args: ["--all"] },
   { file: "tests/tcp/disk/power_loss_slow_test.ts", args: ["--all"] },

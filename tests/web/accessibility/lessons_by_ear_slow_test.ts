@@ -8,6 +8,7 @@ import { lessonHash } from "#web/addresses/lessons.ts";
 import { withFullStop } from "#web/kit/announcer.ts";
 import { listen } from "../../support/announcements.ts";
 import { pageWalk } from "../../support/in_process.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 /** The first of these that is on the page leads on. */
 const WAYS_ON = [
@@ -27,8 +28,9 @@ const LEFT_OUT = /-crash$|^real-thing$/;
 
 const lessons = readCourse().lessons.filter(({ slug }) => !LEFT_OUT.test(slug));
 
-for (const language of ["en", "zh"]) {
-  for (const lesson of lessons) {
+for (const [turn, language] of ["en", "zh"].entries()) {
+  // The short form takes each lesson in one language, in turns.
+  for (const lesson of lessons.filter((_, at) => IS_LONG_FORM || at % 2 === turn)) {
     pageWalk(`${lesson.slug} can be followed by ear (${language})`, 1, async ({ page, url }) => {
       await page.goto(`${url}?lang=${language}#/learn`);
       await page.waitForSelector("[data-lesson-row]");
