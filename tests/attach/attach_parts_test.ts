@@ -338,7 +338,7 @@ Deno.test("the event list reports each change once, and no member that was there
     "4 noLeader",
     "5 leads infra2",
     "6 back infra1",
-    "7 added c",
+    "8 added c",
     "8 removed c",
   ]);
   assert.equal((observer.entries[0]!.what as Extract<ObservedEvent, { kind: "attached" }>).members, 2);

@@ -30,7 +30,11 @@ async function attachThrough(page: Page, url: string, kind: "view" | "control") 
       clientUrl: `http://127.0.0.1:${at}`,
       running: true,
     })),
-    ...{ cuts: [], delays: [], wiped: [], unmanaged: [], layout: { sites: [], roundTrips: [] } },
+    cuts: [],
+    delays: [],
+    wiped: [],
+    unmanaged: [],
+    layout: { sites: [], roundTrips: [] },
     ...kind === "view" ? { isByHand: true, endpoints: members.endpoints } : { hasRelays: true },
   };
   const command = { status, received: [] };

@@ -37,7 +37,7 @@ Deno.test("the snapshot has every sentence, but for those that other tests read"
   const shown = new Set(FINDINGS.flatMap(({ sentences }) => kindsIn(sentences)));
 
   assert.deepEqual(Object.keys(SAY).filter((kind) => !shown.has(kind)), [
-    ...["comma", "clusterWaits", "startSome", "unknownKeys", "keysAt"],
+    ...["comma", "clusterWaits", "startSome", "anotherMember", "unknownKeys", "keysAt"],
     ...["keyCountAt", "logEnd", "agrees", "correctFlag"],
   ]);
 });

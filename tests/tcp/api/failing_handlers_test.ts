@@ -5,6 +5,7 @@ import { once } from "node:events";
 import http from "node:http";
 import net from "node:net";
 import { InvariantViolation } from "#core/base/assert.ts";
+import { parseCommandLine } from "#core/etcd/flags/flags.ts";
 import { FaultControl } from "#workers/deno/api/fault_control.ts";
 import { decodeQueued } from "#workers/deno/api/long_requests.ts";
 import { FLAG, frame, FrameSplitter, PREFACE, settingsFrame, TYPE } from "#workers/deno/http2/frames.ts";
@@ -111,19 +112,16 @@ Deno.test("a client that may not ask is refused before it has sent its body", as
     machine: { auth: { enabled: true } },
     read: () => ({ kind: "range", kvs: [], revision: 1 }),
   };
-  const faults = new FaultControl({ member }, true);
   const api = { request: (_request, _who, onAnswer) => onAnswer({ kind: "error", message: "no token" }) };
   const v2 = new V2Api({ clusterId: "1".repeat(16), member, api, mayHaveEtcdPeer: () => false });
   const relay = createHttpRelay({ isReadonly: true, policy: {}, tls: {} });
   const handle = (exchange) => {
     if (exchange.path.startsWith("/v2/")) return v2.answer(exchange);
-    if (exchange.path === "/faults") return faults.answer(exchange.request, exchange.response);
     relay.emit("request", exchange.request, exchange.response);
   };
 
   await withServer(http.createServer(dispatcher(ANY, { handle })), async (port) => {
     const lines = [
-      "POST /faults",
       "POST /v2/members",
       "PUT /v2/auth/users/a",
       "PUT /v2/keys/a",
@@ -131,6 +129,18 @@ Deno.test("a client that may not ask is refused before it has sent its body", as
     ];
     const statuses = await Promise.all(lines.map((line) => statusOf(port, line, null)));
 
-    assert.deepEqual(statuses, [403, 401, 401, 401, 501]);
+    assert.deepEqual(statuses, [401, 401, 401, 501]);
   });
+});
+
+Deno.test("so is a fault, at a listener that was opened before authentication was turned on", async () => {
+  const auth = { enabled: false };
+  const faults = new FaultControl({ member: { machine: { auth } }, config: parseCommandLine([], new Map()) });
+  faults.open();
+  let port = 0;
+  await faults.answerPort({ writeHead: () => ({ end: (json: string) => ({ port } = JSON.parse(json)) }) });
+
+  auth.enabled = true;
+
+  assert.equal(await statusOf(port, "POST /flotilla/faults", null).finally(() => faults.close()), 403);
 });

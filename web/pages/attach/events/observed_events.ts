@@ -134,6 +134,13 @@ export class EventObserver {
         names: reading.nodes.map(({ name }) => name),
       });
     }
+    for (const [id, { node: { name, isLearner } }] of this.#newcomers) {
+      if (reading.nodes.some((node) => node.id === id)) continue;
+      // It was removed before it got a name.
+      this.#newcomers.delete(id);
+      this.#add(nowMs, { kind: "added", name, isLearner });
+      this.#add(nowMs, { kind: "removed", name });
+    }
     this.#addMemberEvents(before, nodes, nowMs);
     this.#nodes = nodes;
   }

@@ -67,7 +67,7 @@ function frameOf(
     returned: null,
     reported,
   };
-  const drawn = faultStatus === null ? frame : withLinkFaults(frame, faultStatus);
+  const drawn = faultStatus ? withLinkFaults(frame, faultStatus) : frame;
   return control?.complete(drawn) ?? drawn;
 }
 
