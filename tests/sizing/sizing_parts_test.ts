@@ -224,6 +224,7 @@ Deno.test("the whole description returns from Set up, with the advice entered", 
 
     const after = opened(`${queryOf(descriptionOf(form, query.get("sizing")!).stated, null)}`);
 
+    assert.equal(after.stated.fields.release, before.stated.fields.release, link);
     assert.deepEqual(
       after,
       { ...before, stated: after.stated, workload: advisedWorkload(before) },

@@ -17,7 +17,8 @@ export function descriptionOf(form: SetupForm, origin: string): Description {
   const uncompacted = isKubernetes ? "kubernetes" : "none";
   const fields = {
     ...stated.fields,
-    release,
+    // An assumed release stays assumed, so that the advice still covers the older one.
+    ...((origin === "" || release !== before.workload.release) && { release }),
     retention: without.includes("compaction") ? uncompacted : retention.replace(/\d$/, "$&revisions"),
     quota: without.includes("quota")
       ? null
