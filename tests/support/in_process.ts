@@ -66,7 +66,10 @@ export function pageTest(
       if (opens === "site") await openPlayground(visit.page);
       await run({ ...visit, note, asAnotherVisitor });
       const { window, history } = (visit.page as unknown as DomPage).tab;
-      lines.push(`# ${shortened(history.url.hash || "#/")}`, ...linesOf(window.document.body));
+      lines.push(
+        `# ${shortened(history.url.hash || "#/")}`,
+        ...linesOf(window.document.body, transcript.leftOut),
+      );
     });
     transcript.compare(lines);
   };

@@ -15,6 +15,12 @@ export const TRANSCRIPTS_FOLDER = "tests/transcripts";
  */
 export const USUAL_TEXT_TEST = "tests/web/usual_text_test.ts";
 
+/** Its buttons change with most features, so only the transcripts of these tests have the action bar. */
+const ACTION_BAR = {
+  selector: ".actions[role=group]:has([data-tool=write])",
+  tests: [USUAL_TEXT_TEST, "tests/web/actions/act_test.ts", "tests/web/actions/undo_test.ts"],
+};
+
 const IS_REWRITING = Deno.args.includes("--rewrite");
 /** Starts a section. A page's lines never have it, because their runs of spaces are collapsed. */
 const HEADING = "===  ";
@@ -36,6 +42,11 @@ export class Transcript {
     namesByFile.set(testFile, [...names, name]);
     this.#testFile = testFile;
     this.#name = name;
+  }
+
+  /** A selector for the parts of the page that this transcript does not show. */
+  get leftOut(): string | undefined {
+    return ACTION_BAR.tests.includes(this.#testFile) ? undefined : ACTION_BAR.selector;
   }
 
   /** Fails unless the page's lines are the stored ones. With `--rewrite`, it stores them instead. */

@@ -17,20 +17,25 @@ const BUTTONS = "button, [role=button], [role=tab], [role^=menuitem], [role=opti
 const CHOSEN =
   "[aria-pressed=true], [aria-selected=true], [aria-checked=true], [aria-current]:not([aria-current=false])";
 
-export function linesOf(element: Element): readonly string[] {
+/** @param leftOut a selector. */
+export function linesOf(element: Element, leftOut?: string): readonly string[] {
   const { styles } = element.ownerDocument.defaultView as DomWindow;
   styles.forget();
-  return splitLines(read(element, styles));
+  return splitLines(read(element, styles, leftOut));
 }
 
 /** The text of a node, with a line break around each block. */
-function read(node: Node, styles: Styles): string {
+function read(node: Node, styles: Styles, leftOut?: string): string {
   if (node.nodeType === node.TEXT_NODE) return readText(node, styles);
   if (node.nodeType !== node.ELEMENT_NODE) return "";
   const element = node as Element;
   if (!styles.isRendered(element) || element.hasAttribute("data-announcer")) return "";
+  if (leftOut !== undefined && element.matches(leftOut)) return "";
   if (element.localName === "br") return "\n";
-  const text = withState(element, () => [...element.childNodes].map((child) => read(child, styles)).join(""));
+  const text = withState(
+    element,
+    () => [...element.childNodes].map((child) => read(child, styles, leftOut)).join(""),
+  );
   const isInline = /^(inline|contents)/.test(styles.of(element).display);
   return isInline ? text : `\n${joinedIfShort(text)}\n`;
 }

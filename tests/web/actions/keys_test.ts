@@ -142,3 +142,21 @@ pageTest("shortcuts work on Russian and German keyboards", "blank", async ({ pag
   await press({ key: "л", code: "KeyK", ctrlKey: true });
   await page.getByRole("dialog").waitFor();
 });
+
+pageTest("Shift adds a member to the group, or takes only that one out", "blank", async ({ page, url }) => {
+  await openRun(page, url);
+  const groupAfter = async (...keys: readonly string[]) => {
+    for (const key of keys) await page.keyboard.press(key);
+    return await page.locator("[data-member][aria-pressed=true]").evaluateAll((all) =>
+      all.map((one) => one.getAttribute("data-member"))
+    );
+  };
+
+  assert.deepEqual(
+    await groupAfter("3", "Shift+Digit1"),
+    ["infra1", "infra3"],
+    "the selected member is its first",
+  );
+  assert.deepEqual(await groupAfter("Shift+Digit2"), ["infra1", "infra2", "infra3"]);
+  assert.deepEqual(await groupAfter("Shift+Digit1"), ["infra2", "infra3"]);
+});
