@@ -214,6 +214,8 @@ function stop(run: SimRun, moment: Moment, member: MemberId): WhatIfAnswer {
     });
     return future === null ? undecided({ kind: "notPlayed" }) : no(because, future);
   };
+  // The reasons below count one list of voters.
+  if (next === null && facts.config.votersOutgoing.length > 0) return undecided({ kind: "membersChange" });
   if (next === null && left.length >= counts.needed) return noneCommits({ kind: "noneElected", left });
   if (next === null) {
     const others = voters.filter((id) => id !== member && !left.includes(id));
