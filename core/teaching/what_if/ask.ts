@@ -234,7 +234,6 @@ function stop(run: SimRun, moment: Moment, member: MemberId): WhatIfAnswer {
   const futures = Array.from({ length: trialCount }, (_, trial) =>
     trySimulate(run, (play) => {
       play.stop(member);
-      if (trial > 0) play.writeToLeaders();
       play.write(voters);
       play.expectMoreWrites(voters);
     }, trial)).filter((future) => future !== null);

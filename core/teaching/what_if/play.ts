@@ -15,7 +15,8 @@ import { longestReplyMsOf, SteeredTimers } from "./steered_timers.ts";
 
 /** A future waits for each step for this many of the longest election timeouts and round trips. */
 const PATIENCE = 15;
-const LATER_WRITE_COUNT = 30;
+/** How often the clients of a trial write during that time. */
+const CLIENT_WRITE_COUNT = 30;
 /** Between events, only the ticks change a timer, and they are further apart than this. */
 const STEER_EVERY_MS = 10;
 
@@ -25,14 +26,17 @@ export class FuturePlay {
   readonly #steps: { readonly step: Step; readonly atMs: number }[] = [];
 
   readonly #timers: SteeredTimers;
+  readonly #hasClients: boolean;
   /** The member that is to win every election. */
   #favourite: MemberId | null = null;
   /** The others that have campaigned. They share one step. */
   readonly #rivals: MemberId[] = [];
 
-  /** @param trial 0 keeps the timeouts that are running. Any other number draws them again. */
+  /** @param trial 0 keeps the timeouts that are running. Any other number draws them again, and adds clients that
+   * keep writing: a leader without a quorum keeps their entries, and then refuses candidates that lack them. */
   constructor(run: SimRun, trial = 0) {
     this.#fromMs = run.nowMs;
+    this.#hasClients = trial > 0;
     this.#builder = new RunBuilder(run.branch());
     this.#timers = new SteeredTimers(this.run);
     this.#timers.draw(new Prng(trial), { isHeldOnly: trial === 0 });
@@ -169,17 +173,9 @@ export class FuturePlay {
   expectMoreWrites(through: readonly MemberId[]): void {
     const facts = factsOfSim(this.run.sim);
     if (this.#leaders().some((id) => keepsLeading(facts, id))) return;
-    const later = new FuturePlay(this.run), pauseMs = Math.ceil(patienceMsOf(later.run) / LATER_WRITE_COUNT);
-    for (let count = 0; count < LATER_WRITE_COUNT; count++) {
-      later.run.advanceTo(later.run.nowMs + pauseMs);
-      later.writeToLeaders();
-    }
+    const later = new FuturePlay(this.run, 1), untilMs = this.run.nowMs + patienceMsOf(this.run) / 2;
+    later.#until("the clients have written", () => later.run.nowMs >= untilMs);
     later.write(through);
-  }
-
-  /** A leader without a quorum keeps such an entry, and then refuses candidates that lack it. */
-  writeToLeaders(): void {
-    for (const id of this.#leaders()) this.#builder.put(this.#numberOf(id), "x", "new");
   }
 
   /** Sends a write, and checks that it does not commit within the request timeout. */
@@ -278,8 +274,13 @@ export class FuturePlay {
 
   /** @throws BuildError if it takes too long. */
   #until(what: string, holds: () => boolean): void {
-    const { run } = this, limitMs = run.nowMs + patienceMsOf(run);
+    const { run } = this, patienceMs = patienceMsOf(run), limitMs = run.nowMs + patienceMs;
+    let writeAtMs = this.#hasClients ? run.nowMs : Infinity;
     do {
+      if (run.nowMs >= writeAtMs) {
+        for (const id of this.#leaders()) this.#builder.put(this.#numberOf(id), "x", "new");
+        writeAtMs += patienceMs / CLIENT_WRITE_COUNT;
+      }
       if (run.nowMs >= limitMs || run.violation !== null) throw new BuildError(`waited in vain: ${what}`);
       const { eventNumber } = run;
       run.advanceTo(run.nowMs + 1);

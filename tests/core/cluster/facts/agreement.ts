@@ -115,7 +115,8 @@ function trialOf({ sim: original }: SimRun) {
 
 /** The leader that commits a write now. Undefined if the leadership changes meanwhile, so the state is not settled. */
 function committingLeader(run: SimRun): { readonly id: MemberId; readonly term: number } | null | undefined {
-  const { sim } = trialOf(run), leaders = sim.views().filter(({ role }) => role === "leader");
+  const { sim, roles } = trialOf(run), leaders = sim.views().filter(({ role }) => role === "leader");
+  const hasCandidate = sim.views().some(({ role }) => role === "candidate");
   const stillLeads = ({ id, term }) => sim.member(id).member?.leads && sim.member(id).member!.term === term;
   const hasCommitted = (one) => stillLeads(one) && sim.member(one.id).member!.commit > one.lastIndex;
   for (const { id } of leaders) sim.request(id, put("1"));
@@ -125,7 +126,7 @@ function committingLeader(run: SimRun): { readonly id: MemberId; readonly term: 
   ) {
     return leaders.find(hasCommitted);
   }
-  return null;
+  return hasCandidate && roles.includes("leader") ? undefined : null;
 }
 
 function checkLeader(run: SimRun, check): void {
@@ -189,10 +190,11 @@ function checkQuestions(run: SimRun, prng: Prng, check): void {
   // The same faults and repairs as in the answer, and nothing that steers the election.
   const real = trialOf(run),
     added = future?.run.actions.slice(run.actions.length).map(({ action }) => action) ?? [];
+  const faults = future ? added.filter(({ kind }) => ["crash", "restart", "heal"].includes(kind)) : [];
+  for (const fault of faults) real.sim.act(fault);
   for (const { id, role } of real.sim.views()) {
-    if (role === "leader" && ["crash", "restart"].some((kind) => real.sim.act({ kind, member: id }))) return;
+    if (role === "leader") real.sim.act({ kind: "crash", member: id });
   }
-  if (added.some(({ kind }) => kind === "heal")) real.sim.act({ kind: "heal" });
   if (because.kind === "votesTooLate") {
     return check(
       "votes arrive too late",
