@@ -4,19 +4,19 @@
 
 import type { Page } from "playwright-core";
 
-export async function visitAnotherWindow(page: Page): Promise<void> {
-  await page.evaluate(async () => {
-    const send = (type: string, bubbles: boolean) => {
-      const focused = document.activeElement;
-      if (focused !== document.body) focused?.dispatchEvent(new FocusEvent(type, { bubbles }));
-    };
-    send("blur", false);
-    send("focusout", true);
-    dispatchEvent(new FocusEvent("blur"));
-    await new Promise(requestAnimationFrame);
-    dispatchEvent(new FocusEvent("focus"));
-    send("focus", false);
-    send("focusin", true);
-    await new Promise(requestAnimationFrame);
-  });
+/** @param nextFrame for a page whose clock is paused. */
+export async function visitAnotherWindow(
+  page: Page,
+  nextFrame: () => Promise<unknown> = () => page.evaluate(() => new Promise(requestAnimationFrame)),
+): Promise<void> {
+  for (const isLeaving of [true, false]) {
+    await page.evaluate((isLeaving) => {
+      const focused = document.activeElement === document.body ? null : document.activeElement;
+      if (!isLeaving) dispatchEvent(new FocusEvent("focus"));
+      focused?.dispatchEvent(new FocusEvent(isLeaving ? "blur" : "focus"));
+      focused?.dispatchEvent(new FocusEvent(isLeaving ? "focusout" : "focusin", { bubbles: true }));
+      if (isLeaving) dispatchEvent(new FocusEvent("blur"));
+    }, isLeaving);
+    await nextFrame();
+  }
 }

@@ -44,7 +44,7 @@ function stubConsoleApi(): void {
  * Tests that check colours or opacity, or take screenshots, must temporarily remove this style sheet, which
  * is the only adopted one.
  */
-function disablePainting(): void {
+export function disablePainting(): void {
   const sheet = new CSSStyleSheet();
   sheet.replaceSync("html { opacity: 0 !important }");
   document.adoptedStyleSheets = [sheet];

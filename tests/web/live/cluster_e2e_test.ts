@@ -100,9 +100,10 @@ browserTest(
       while (performance.now() < untilMs);
       const backMs = harness.cluster!.now();
       document.body.dataset["reports"] = "";
-      await new Promise((resolve) => setTimeout(resolve, 1_000));
-      return document.body.dataset["reports"]!.trim().split(" ").filter((atMs) => Number(atMs) < backMs)
-        .length;
+      const reportsMs = () => document.body.dataset["reports"]!.trim().split(" ").map(Number);
+      // Reports arrive in order, so none of the missed ones follows a newer one.
+      while (!reportsMs().some((atMs) => atMs > backMs)) await new Promise(requestAnimationFrame);
+      return reportsMs().filter((atMs) => atMs < backMs).length;
     });
     // The member ticks sixteen times before the clock's lease ends.
     assert.ok(missed < 4, `${missed} reports`);
@@ -344,9 +345,14 @@ browserTest(
       document.dispatchEvent(new Event("visibilitychange"));
     });
     assert.equal((await frameOf(page)).clock.pausedBecause, "hidden");
-    const stoodAtMs = await page.evaluate(() => harness.cluster!.now());
-    await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 1_500)));
-    assert.equal(await page.evaluate(() => harness.cluster!.now()), stoodAtMs);
+    // A drain brings the clock up to the workers, so it would show any that ran on.
+    const drainedAtMs = () =>
+      page.evaluate(() => harness.cluster!.drain().then(() => harness.cluster!.now()));
+    const stoodAtMs = await drainedAtMs();
+    await page.evaluate(() =>
+      new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))
+    );
+    assert.equal(await drainedAtMs(), stoodAtMs);
     await page.evaluate(() => {
       Object.defineProperty(document, "hidden", { value: false, configurable: true });
       document.dispatchEvent(new Event("visibilitychange"));
@@ -381,8 +387,18 @@ browserTest("a browser that delivers messages late causes no election", "harness
       })
     ),
   );
-  // The clock waits for the messages. This is several election timeouts at full speed.
-  await page.waitForTimeout(1_500);
+  // The clock waits for the messages. If it did not, this would last until an election.
+  await page.evaluate(async (term) => {
+    const cluster = harness.cluster!;
+    const isCampaigning = () =>
+      cluster.frame.members.some(({ view }) => view!.term > term || view!.role === "preCandidate");
+    for (let stillCount = 0; stillCount < 3 && !isCampaigning();) {
+      const beforeMs = cluster.now();
+      await new Promise(requestAnimationFrame);
+      stillCount = cluster.now() === beforeMs ? stillCount + 1 : 0;
+    }
+    if (isCampaigning()) throw new Error("a member campaigns while the messages are late");
+  }, leader.view!.term);
   await Promise.all(releases.map((release) => release.evaluate((release) => release())));
 
   const after = await waitForLeader(page);

@@ -9,8 +9,6 @@ export interface Control {
   readonly y: number;
   /** Its share of the monkey's attention. */
   readonly weight: number;
-  /** It leads somewhere, opens something, or steps to a field or rows of the log that may be out of view. */
-  readonly mayScroll: boolean;
 }
 
 /** The controls that a pointer can reach now, found by their explicit or implicit role. */
@@ -31,10 +29,7 @@ export function controlsFor(use: Use): Control[] {
       40,
     );
     const weight = element.closest("[role=menu], dialog, .primary") ? 30 : isLink ? 1 : 5;
-    const focusesKeyField = /^\s*(Another key|其他键)/.test(name);
-    const mayScroll = isLink || focusesKeyField ||
-      element.matches("[role=option], [aria-expanded], nav *, footer *, [data-chapter]");
-    return [{ name, x, y, weight, mayScroll }];
+    return [{ name, x, y, weight }];
   });
 }
 

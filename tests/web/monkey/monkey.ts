@@ -1,23 +1,27 @@
 /// <reference lib="dom" />
-// A seeded, impatient visitor who clicks, taps, types, drags and navigates at random. Live members have clocks of
-// their own, so a seed does not repeat a visit exactly; each fault is reported with the steps before it.
+// A seeded, impatient visitor who clicks, taps, types, drags and navigates at random. The page's time passes only in
+// fixed steps (paused_page.ts), so a seed repeats its visit. Each visit's steps are saved in tests/out/monkey.
 
 import { lessonName } from "#core/teaching/lessons/evidence/mod.ts";
 import { lessonSlugs } from "#lessons/course.ts";
-import type { Page } from "playwright-core";
 import { Prng } from "#core/base/prng.ts";
 import { verbatim } from "#core/base/reason.ts";
 import { withDeadline } from "#workers/browser/deadline.ts";
 import { listenForComplaints, newVisitor } from "../../support/browser.ts";
 import { fenceIn, visibleFaults } from "./in_page.ts";
-import { SCREEN_CHECKS, scrollPositions, shownContent, shownRing } from "./screen_faults.ts";
-import { type Habits, nextStep, SCREENS, type Step } from "./steps.ts";
+import { SCREEN_CHECKS, shownRing } from "./screen_faults.ts";
+import { type Habits, nextStep, SCREENS } from "./steps.ts";
+import { dirname } from "node:path";
+import { fileURLToPath } from "node:url";
+import { openPausedPage, type PausedPage } from "./paused_page.ts";
 
 export interface Visit extends Habits {
   /** The address after `#/`. */
   readonly home: string;
   readonly screen: { readonly width: number; readonly height: number };
   readonly locale: string;
+  /** Whether the playground has live members. Their timing differs each time, and so may the visit. */
+  readonly isLive: boolean;
 }
 
 const LESSONS = lessonSlugs().map((slug) => `learn/${lessonName(slug)}`);
@@ -42,16 +46,18 @@ const INTERRUPTED =
 
 /**
  * @param chosen what the seed does not decide.
- * @returns each fault once, with the steps that led to it.
+ * @returns all steps, and each fault once, with the last steps before it.
  */
 export async function runMonkey(
   url: string,
   { seed, stepCount, ...chosen }: Record<"seed" | "stepCount", number> & Partial<Visit>,
-): Promise<readonly string[]> {
+): Promise<Record<"steps" | "faults", readonly string[]>> {
   const prng = new Prng(seed);
   const visit = { ...randomVisit(seed, prng), ...chosen };
-  const { screen, locale, hasTouch } = visit;
-  await using context = await newVisitor({ viewport: screen, locale, hasTouch, acceptDownloads: false });
+  const { screen, locale, hasTouch, isLive } = visit;
+  await using context = await newVisitor({ viewport: screen, locale, hasTouch, acceptDownloads: false }, {
+    frameMs: 0,
+  });
   // Whatever the monkey types, nothing but the site is contacted.
   await context.route(({ href }) => !href.startsWith(url), (route) => route.abort("blockedbyclient"));
   await context.routeWebSocket(/./, (socket) => socket.close());
@@ -59,23 +65,25 @@ export async function runMonkey(
   await context.addInitScript(() =>
     addEventListener("pointerdown", () => Reflect.set(globalThis, "hasUsedPointer", true), true)
   );
-  const page = await context.newPage(), heard: string[] = [], faults = new Map<string, string>();
+  const paused = await openPausedPage(context, { seed, isLive }), { page } = paused;
+  const heard: string[] = [], faults = new Map<string, string>();
   listenForComplaints(page, heard);
   const home = `${url}#/${visit.home}`, steps: string[] = [];
-  await open(page, home);
+  await open(paused, home);
 
   let wantsRing = true;
   const step = async (): Promise<void> => {
     const hasStrayed = page.url().split("#")[1]?.split("?")[0] !== home.split("#")[1]!.split("?")[0];
-    if (!page.url().startsWith(url) || (hasStrayed && prng.chance(200))) await open(page, home);
-    const next = await nextStep(page, prng, visit);
+    if (!page.url().startsWith(url) || (hasStrayed && prng.chance(200))) await open(paused, home);
+    const next = await nextStep(paused, prng, visit);
     steps.push(next.description);
-    heard.push(...await perform(page, next));
-    await page.waitForTimeout(prng.pick([0, 0, 0, 0, 30, 200]));
+    await next.perform();
+    await paused.untilOpen();
+    for (let count = prng.pick([1, 1, 1, 1, 1, 3]); count > 0; count--) await paused.tick();
     // Until the first press on a page, the browser decides about the ring.
     const isUntouched = await page.evaluate(() => !Reflect.has(globalThis, "hasUsedPointer"));
     wantsRing = isUntouched || (next.wantsRing ?? wantsRing);
-    heard.push(...await lastingFaults(page, wantsRing));
+    heard.push(...await lastingFaults(paused, wantsRing));
   };
   for (let isStuck = false; steps.length < stepCount && !isStuck;) {
     await withDeadline(step(), STEP_SECONDS_MAX, verbatim("the page does not respond")).catch(
@@ -94,7 +102,8 @@ export async function runMonkey(
       }
     }
   }
-  return [...faults.values()];
+  const path = saveSteps({ seed, home: visit.home }, steps);
+  return { steps, faults: [...faults.values()].map((fault) => `${fault}\n  all steps: ${path}`) };
 }
 
 function randomVisit(seed: number, prng: Prng): Visit {
@@ -105,27 +114,12 @@ function randomVisit(seed: number, prng: Prng): Visit {
     home: prng.pick(HOMES[seed % HOMES.length]!),
     hasTouch: screen.width < 1000,
     isSettled: false,
+    isLive: false,
   };
 }
 
-/** @returns a scroll that the step did not ask for. */
-async function perform(page: Page, step: Step): Promise<readonly string[]> {
-  if (!step.staysPut || !MAIN_PAGES.test(page.url())) {
-    await step.perform();
-    return [];
-  }
-  await page.locator("[data-navigating]").waitFor({ state: "detached" });
-  // The content is read first and last, so that no change between the two positions is missed.
-  const content = await page.evaluate(shownContent);
-  const before = await page.evaluate(scrollPositions);
-  await step.perform();
-  const after = await page.evaluate(scrollPositions);
-  const hasMoved = after !== before && await page.evaluate(shownContent) === content;
-  return hasMoved ? [`scrolled from ${before} to ${after}`] : [];
-}
-
 /** The page gets a few frames to catch up with a new address or size. */
-async function lastingFaults(page: Page, wantsRing: boolean): Promise<readonly string[]> {
+async function lastingFaults({ page, tick }: PausedPage, wantsRing: boolean): Promise<readonly string[]> {
   const look = async () => {
     const screenChecks = [...SCREEN_CHECKS, ...wantsRing ? [] : [shownRing]];
     const checks = [visibleFaults, ...MAIN_PAGES.test(page.url()) ? screenChecks : []];
@@ -133,20 +127,23 @@ async function lastingFaults(page: Page, wantsRing: boolean): Promise<readonly s
   };
   const first = await look();
   if (first.length === 0) return [];
-  await settle(page);
+  for (let count = 0; count < 3; count++) await tick();
   return (await look()).filter((fault) => first.includes(fault));
 }
 
-async function settle(page: Page): Promise<void> {
-  await page.locator("[data-navigating]").waitFor({ state: "detached" });
-  await page.evaluate(async () => {
-    for (let count = 0; count < 3; count++) await new Promise(requestAnimationFrame);
-    const moves = document.getAnimations().filter((one) => one instanceof CSSTransition);
-    await Promise.allSettled(moves.map(({ finished }) => finished));
-  });
+async function open({ page, untilOpen }: PausedPage, address: string): Promise<void> {
+  await page.goto(address);
+  await untilOpen();
 }
 
-async function open(page: Page, address: string): Promise<void> {
-  await page.goto(address);
-  await page.locator("main").first().waitFor({ state: "attached" });
+function saveSteps(
+  { seed, home }: { readonly seed: number; readonly home: string },
+  steps: readonly string[],
+): string {
+  const path = fileURLToPath(
+    new URL(`../../out/monkey/${seed} ${home.replace(/\W+/g, "-")}.txt`, import.meta.url),
+  );
+  Deno.mkdirSync(dirname(path), { recursive: true });
+  Deno.writeTextFileSync(path, steps.map((step) => `${step}\n`).join(""));
+  return path;
 }

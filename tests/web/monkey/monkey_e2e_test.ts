@@ -12,7 +12,17 @@ for (let seed = 1; seed <= visitorCount; seed++) {
     `random actions cause no exception, false violation or fault of the screen, seed ${seed}`,
     "blank",
     async ({ url }) => {
-      assert.deepEqual(await runMonkey(url, { seed, stepCount }), []);
+      const { faults } = await runMonkey(url, { seed, stepCount, isLive: seed % 4 === 3 });
+
+      assert.deepEqual(faults, []);
     },
   );
 }
+
+browserTest("a seed repeats its visit", "blank", async ({ url }) => {
+  const first = await runMonkey(url, { seed: 1, stepCount: 60 });
+
+  const second = await runMonkey(url, { seed: 1, stepCount: 60 });
+
+  assert.deepEqual(second.steps, first.steps);
+});

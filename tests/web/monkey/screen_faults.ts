@@ -161,12 +161,3 @@ export async function scrollPositions(): Promise<string> {
     if (read() === before) return before;
   }
 }
-
-/**
- * The address, and both heights of each part that `scrollPositions` reads. If either changes, the browser may
- * scroll to keep the content in place.
- */
-export function shownContent(): string {
-  const parts = document.querySelectorAll("html, body, #app, main, .page-layout, .centre, [data-lesson]");
-  return [location.hash, ...[...parts].flatMap((one) => [one.scrollHeight, one.clientHeight])].join();
-}

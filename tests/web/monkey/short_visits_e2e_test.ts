@@ -15,10 +15,15 @@ const VISITS = [
 for (const [at, visit] of VISITS.entries()) {
   const { home, screen: { width, height }, locale } = visit;
   browserTest(
-    `nothing is covered, cut or moved at ${home}, ${width}×${height}, ${locale}`,
+    `nothing is covered or cut at ${home}, ${width}×${height}, ${locale}`,
     "blank",
     async (test) => {
-      const faults = await runMonkey(test.url, { ...visit, seed: at + 1, stepCount: 30, isSettled: true });
+      const { faults } = await runMonkey(test.url, {
+        ...visit,
+        seed: at + 1,
+        stepCount: 30,
+        isSettled: true,
+      });
 
       assert.deepEqual(faults, []);
     },

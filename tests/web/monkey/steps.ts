@@ -5,14 +5,13 @@ import type { Page } from "playwright-core";
 import type { Prng } from "#core/base/prng.ts";
 import { visitAnotherWindow } from "../../support/another_window.ts";
 import { type Control, controlsFor, type Use } from "./in_page.ts";
+import type { PausedPage } from "./paused_page.ts";
 
 export interface Step {
   readonly description: string;
   perform(): Promise<unknown>;
   /** Whether the visitor now steers by the keys, and expects a focus ring. Without it, that is as before. */
   readonly wantsRing?: boolean;
-  /** Nothing may scroll, unless the step has changed the address or the length of the page. */
-  readonly staysPut?: boolean;
 }
 
 const KEYS = [
@@ -46,7 +45,8 @@ export interface Habits {
   readonly isSettled: boolean;
 }
 
-export async function nextStep(page: Page, prng: Prng, habits: Habits): Promise<Step> {
+export async function nextStep(paused: PausedPage, prng: Prng, habits: Habits): Promise<Step> {
+  const { page } = paused;
   const dice = prng.below(habits.isSettled ? 95 : 100);
   const use: Use | null = dice < 46 ? "click" : dice < 51 ? "type" : dice < 56 ? "drag" : null;
   const control = use && pickWeighted(await page.evaluate(controlsFor, use), prng);
@@ -56,7 +56,7 @@ export async function nextStep(page: Page, prng: Prng, habits: Habits): Promise<
     return habits.hasTouch && prng.chance(700) ? tap(page, control) : click(page, control, prng);
   }
   if (dice < 74) return pressKeys(page, prng);
-  if (dice < 88) return idle(page, prng);
+  if (dice < 88) return idle(paused, prng);
   if (dice < 90) return drag(page, { name: "the page", ...anywhere(page, prng) }, prng);
   if (dice < 95) {
     return { description: "scroll", perform: () => page.mouse.wheel(0, prng.pick([-700, 300, 500, 3000])) };
@@ -71,21 +71,21 @@ export async function nextStep(page: Page, prng: Prng, habits: Habits): Promise<
   ]);
 }
 
-function click(page: Page, { name, x, y, mayScroll }: Control, prng: Prng): Step {
+function click(page: Page, { name, x, y }: Control, prng: Prng): Step {
   const how = { button: prng.chance(50) ? "right" : "left", clickCount: prng.chance(100) ? 2 : 1 } as const;
   const perform = async () => {
     await page.mouse.click(x, y, how);
     await chooseFromList(page, prng.pick(["ArrowDown", "ArrowUp", "End"]));
   };
-  return { description: `click "${name}"`, perform, wantsRing: false, staysPut: !mayScroll };
+  return { description: `click "${name}" at ${Math.round(x)}, ${Math.round(y)}`, perform, wantsRing: false };
 }
 
-function tap(page: Page, { name, x, y, mayScroll }: Control): Step {
+function tap(page: Page, { name, x, y }: Control): Step {
   const perform = async () => {
     await page.touchscreen.tap(x, y);
     await chooseFromList(page, "ArrowDown");
   };
-  return { description: `tap "${name}"`, perform, wantsRing: false, staysPut: !mayScroll };
+  return { description: `tap "${name}" at ${Math.round(x)}, ${Math.round(y)}`, perform, wantsRing: false };
 }
 
 /** The browser's own list is beyond the reach of a simulated pointer. */
@@ -125,14 +125,14 @@ function pressKeys({ keyboard }: Page, prng: Prng): Step {
   return { description: `press ${keys.join(" ")}`, perform, ...steers && { wantsRing: true } };
 }
 
-function idle(page: Page, prng: Prng): Step {
+function idle({ page, tick, untilOpen }: PausedPage, prng: Prng): Step {
   const key = prng.pick(IDLE_KEYS);
   const perform = async () => {
     await page.keyboard.press(key);
-    if (key !== "Escape") await visitAnotherWindow(page);
+    if (key !== "Escape") await visitAnotherWindow(page, () => untilOpen().then(tick));
   };
   const description = key === "Escape" ? "press Escape" : `press ${key}, and visit another window`;
-  return { description, perform, staysPut: true };
+  return { description, perform };
 }
 
 function anywhere(page: Page, prng: Prng): Pick<Control, "x" | "y"> {

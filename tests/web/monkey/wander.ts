@@ -22,7 +22,10 @@ const { seed: firstSeed, visitors, steps } = readArguments(COMMAND).flags;
 
 let found = 0;
 for (let seed = firstSeed; seed < firstSeed + visitors; seed++) {
-  const complaints = await visit("site", (_page, url) => runMonkey(url, { seed, stepCount: steps }));
+  const { faults: complaints } = await visit(
+    "site",
+    (_page, url) => runMonkey(url, { seed, stepCount: steps }),
+  );
   found += complaints.length;
   console.log(`seed ${seed}: ${complaints.length === 0 ? "nothing to complain of" : complaints.join("\n")}`);
 }
