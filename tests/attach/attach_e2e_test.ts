@@ -248,7 +248,7 @@ browserTest(
   "members with a trace show timers, entries, message rates and the votes of an election; one without it shows dots",
   "blank",
   async ({ page, url, complaints }) => {
-    const cluster = await TestCluster.start(freePorts(3), { extra: ["--experimental-flotilla-trace"] });
+    const cluster = await TestCluster.start(freePorts(3));
     try {
       await connect(page, url, cluster.endpoints);
       await leaderNode(page).waitFor();
@@ -265,9 +265,9 @@ browserTest(
       await accountOf(page).getByText(/voted for itself/).first().waitFor();
       await page.locator(`[data-role=leader]:not([data-member=${leader}])`).waitFor();
 
-      // It restarts without the flag: from now on the page must poll it.
+      // It restarts without a trace: from now on the page must poll it.
       const at = cluster.specs.findIndex(({ name }) => name === leader);
-      cluster.specs[at] = { ...cluster.specs[at]!, extra: [] };
+      cluster.specs[at] = { ...cluster.specs[at]!, extra: ["--experimental-flotilla-trace=false"] };
       await cluster.launch(at).ready();
       await page.locator(`[data-member=${leader}][data-state=answers]:has(.no-timer)`).waitFor();
       await page.locator("[data-member]:has(.rings)").nth(1).waitFor();
