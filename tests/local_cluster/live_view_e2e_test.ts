@@ -79,13 +79,14 @@ liveViewTest(
     await page.locator("[data-fault]").getByText("infra2 is stopped.").waitFor();
     const account = accountOf(page);
     await account.getByText("infra2 stopped responding.").first().waitFor();
-    const refused = assert.rejects(
-      operator.act([{ kind: "add", learner: false }], { timeoutMs: 1_000 }),
-      /gave up/,
+    // A member counts once the cluster has accepted it.
+    const counts = new Set<string>();
+    const sampler = setInterval(() =>
+      counts.add(`${operator.status.members.length} of ${cluster.members.length}`)
     );
-    await shows("the ports of infra4", () => cluster.members.length === 4);
-    assert.equal(operator.status.members.length, 3, "a member counts once the cluster has accepted it");
-    await refused;
+    await assert.rejects(operator.act([{ kind: "add", learner: false }]), /unhealthy cluster/);
+    clearInterval(sampler);
+    assert(counts.has("3 of 4") && !counts.has("4 of 4"), [...counts].join());
     await choose(page, "infra3", /^Crash/);
     await headlineOf(page).getByText(
       /1 of 3 members is up, and 2 are needed\. Start infra2 or infra3/,
