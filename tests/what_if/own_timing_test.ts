@@ -54,3 +54,13 @@ Deno.test("a stop whose outcome depends on luck is not called safe", () => {
     /^undecided: It depends on luck.* in [1-4] of 5 trials/,
   );
 });
+
+Deno.test("with equal timeouts, it is luck whether a stop breaks the tie, also in the instant of the change", () => {
+  const run = new SimRun({
+    plan: { size: 3, profile: "teaching", rules: "etcd", seed: 0x7c1f, behaviour: BEHAVIOUR },
+  });
+  run.advanceTo(1_500);
+  run.act({ kind: "timing", settings: { electionTicks: [6, 6] } });
+
+  assert.match(said(run, "stop"), /^undecided: It depends on luck/);
+});

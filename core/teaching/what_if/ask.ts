@@ -196,7 +196,7 @@ function mayCatchUp({ members, messages }: Moment, member: MemberId): boolean {
 
 // ── May this member be stopped now? ──
 
-/** Where an election can follow, a stop is tried this many times, with other timeouts each time. */
+/** Where an election can follow, a stop is tried this many times, each time a little later and with other timeouts. */
 const TRIAL_COUNT = 5;
 
 function stop(run: SimRun, moment: Moment, member: MemberId): WhatIfAnswer {
@@ -233,6 +233,7 @@ function stop(run: SimRun, moment: Moment, member: MemberId): WhatIfAnswer {
   const trialCount = keepsLeading(after, next.id) ? 1 : TRIAL_COUNT;
   const futures = Array.from({ length: trialCount }, (_, trial) =>
     trySimulate(run, (play) => {
+      play.waitHeartbeats(trial);
       play.stop(member);
       play.write(voters);
       play.expectMoreWrites(voters);

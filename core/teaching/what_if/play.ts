@@ -127,6 +127,12 @@ export class FuturePlay {
     this.note({ kind: "readsOld", member });
   }
 
+  /** Each wait also ends at another point between two heartbeats, which can decide a tie. */
+  waitHeartbeats(count: number): void {
+    const { heartbeatTicks, tickMs } = this.run.sim.timing.timers;
+    this.#builder.wait(Math.round(count * 1.2 * heartbeatTicks * tickMs));
+  }
+
   stop(member: MemberId): void {
     this.#builder.crash(this.#numberOf(member));
     this.note({ kind: "stops", member });

@@ -4,19 +4,21 @@ import type { MemberId } from "../../base/ids.ts";
 import type { Prng } from "../../base/prng.ts";
 import type { SimRun } from "../../cluster/timeline/run.ts";
 import type { MemberView } from "../../member/view/view.ts";
+import { TIMER_TICKS_MAX } from "../../cluster/actions/timing_changes.ts";
 
 export class SteeredTimers {
   readonly #run: SimRun;
   readonly #shortest: number;
   readonly #longest: number;
-  /** A scenario can hold a timer beyond any timeout. Such a timer starts with the future, at this many ticks. */
+  /** A scenario can hold a timer beyond any timeout. If it is overdue, it starts with the future, at this many ticks. */
   readonly #starts = new Map<MemberId, number>();
 
   constructor(run: SimRun) {
     this.#run = run;
     [this.#shortest, this.#longest] = run.sim.timing.current.electionTicks;
     for (const { id, timer } of this.#waiting()) {
-      if (timer.deadlineTicks > this.#longest) this.#starts.set(id, timer.elapsedTicks);
+      const isOverdue = timer.elapsedTicks >= this.#shortest;
+      if (timer.deadlineTicks > TIMER_TICKS_MAX) this.#starts.set(id, isOverdue ? timer.elapsedTicks : 0);
     }
   }
 
