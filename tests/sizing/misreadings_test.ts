@@ -53,7 +53,7 @@ Deno.test("the notice on one site stands above the answers, which stay as they w
   const { placement, sites } = answered("3 --rtt zones");
 
   assert.deepEqual([placement, sites[0].localRoundTripMs], ["3", 2]);
-  assert.match(printed("3 --rtt zones"), /1\+1\+1\.\n\nWhy not one/);
+  assert.match(printed("3 --rtt zones"), /1\+1\+1\.\nWhy not one/);
 });
 
 Deno.test("a list of round trips that is split by spaces or over two flags is refused", () => {

@@ -66,7 +66,7 @@ export function namesFor({ sites }: Pick<Placement, "sites">, siteCount: number)
  * Every list of 1 to `lengthMax` positive counts with a sum of at most `sumMax`, the larger first counts
  * first.
  */
-function compositions(sumMax: number, lengthMax: number): number[][] {
+export function compositions(sumMax: number, lengthMax: number): number[][] {
   const all: number[][] = [];
   for (let first = sumMax; first >= 1 && lengthMax >= 1; first--) {
     all.push(...compositions(sumMax - first, lengthMax - 1).map((rest) => [first, ...rest]), [first]);

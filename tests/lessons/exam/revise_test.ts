@@ -25,7 +25,7 @@ Deno.test("each link of a lesson, of the sheet and of a full answer leads somewh
     if (pageName === "moments") return MOMENTS.some(({ slug }) => slug === name);
     if (pageName === "possible" || pageName!.startsWith("lab?sites=")) return true;
     if (pageName === "watch") return name === "timing";
-    if (pageName === "lab") return name === "fit" || name === "fast";
+    if (pageName === "lab") return /^(fit|fast)($|\?sites=)/.test(name!);
     if (pageName === "setup") return name === undefined || SECTIONS.some((section) => section === name);
     if (pageName === "incidents") return incidents.some((folder) => folder.name === name);
     if (pageName === "gallery") return brokenRuleOf(name!) !== null;

@@ -24,6 +24,8 @@ const STARTS: Record<string, Row> = {
   static:      ["",                                      "trace and faults", "nothing"],
   alone:       ["UNLISTED",                              "trace and faults", "nothing"],
   host:        ["HOST",                                  "trace and faults", "nothing"],
+  joined:      ["JOIN",                                  "trace and faults", "nothing"],
+  discovered:  ["DISCOVERY",                             "trace and faults", "nothing"],
   outerOnly:   ["OUTER_ONLY",                            "trace and faults", "nothing"],
   tls:         ["TLS",                                   "trace and faults", "nothing"],
   certificate: ["TLS --trusted-ca-file=CA",              "trace"],
@@ -73,6 +75,21 @@ interface Setting {
   readonly clients: readonly Deno.HttpClient[];
 }
 
+/** Starts another member on `port`, as the cluster to join or as the discovery service. */
+async function flagToFindOthers(bench: Bench, how: "JOIN" | "DISCOVERY", port: number): Promise<string> {
+  const flags = [
+    `--name=other${port}`,
+    `--data-dir=${bench.root}/other${port}.etcd`,
+    `--host=${OUTER}:${port}`,
+  ];
+  await bench.member([...flags, "--enable-v2"]).ready();
+  if (how === "JOIN") return `--join=${OUTER}:${port}`;
+  const url = `http://127.0.0.1:${port}/v2/keys/discovery/token`;
+  await (await fetch(`${url}/_config/size`, { method: "PUT", body: new URLSearchParams({ value: "1" }) }))
+    .text();
+  return `--discovery=${url}`;
+}
+
 async function checkStart(
   name: string,
   { bench, authority, own: { cert, key }, clients }: Setting,
@@ -81,18 +98,19 @@ async function checkStart(
   const port = 3000 + 20 * Object.keys(STARTS).indexOf(name), peerUrl = `http://127.0.0.1:${port + 1}`;
   const scheme = flags.includes("TLS") ? "https" : "http", isOuterOnly = flags === "OUTER_ONLY";
   const at = (host: string, offset = 0) => `${scheme}://${host}:${port + offset}`;
-  const urls = flags === "HOST" ? [`--host=${OUTER}:${port}`] : [
+  const urls = flags === "HOST" || flags === "JOIN" ? [`--host=${OUTER}:${port}`] : [
     `--listen-client-urls=${at(isOuterOnly ? OUTER : "0.0.0.0")}`,
     `--advertise-client-urls=${at(OUTER)}`,
     `--listen-peer-urls=${peerUrl}`,
     `--initial-advertise-peer-urls=${peerUrl}`,
-    ...flags === "UNLISTED" ? [] : [`--initial-cluster=${name}=${peerUrl}`],
+    ...flags === "UNLISTED" || flags === "DISCOVERY" ? [] : [`--initial-cluster=${name}=${peerUrl}`],
   ];
   const more = flags.replace("TLS", `--cert-file=${cert} --key-file=${key}`).replace(
     "=CA",
     `=${authority.file}`,
   )
     .split(" ").filter((word) => word.startsWith("--"));
+  if (flags === "JOIN" || flags === "DISCOVERY") more.push(await flagToFindOthers(bench, flags, port + 10));
   await bench.member([`--name=${name}`, `--data-dir=${bench.root}/${name}.etcd`, ...urls, ...more]).ready();
 
   const ways = [at(OUTER)];

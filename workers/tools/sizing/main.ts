@@ -21,6 +21,7 @@ import { NEED_NAMES } from "#core/teaching/sizing/model/needs.ts";
 import { parseDurationMs } from "#core/teaching/sizing/model/quantities.ts";
 import { resultOf } from "#core/teaching/sizing/model/result.ts";
 import type { CommandWord } from "../../command/flags/flags.js";
+import { languageNamed, localeLanguage } from "../../deno/process/language.ts";
 import { type Paint, paintFor } from "../cli/paint.ts";
 import {
   type ArgumentsOf,
@@ -117,7 +118,7 @@ second site, and 2,1L+2+1 has one in the first. The limits are 9 members and 5 s
 
 /** Refuses the two ways to split a list of round trips: the rest would join the placement, or replace the beginning. */
 function checkOrder(words: readonly CommandWord[]): void {
-  const text = isChinese(words.findLast(({ name }) => name === "lang")?.value) ? TEXTS.zh : TEXTS.en;
+  const text = TEXTS[languageNamed(words.findLast(({ name }) => name === "lang")?.value ?? "") ?? "en"];
   const placementAt = words.findIndex(({ kind }) => kind === "positional");
   const stray = words.find(({ kind, value = "" }, at) =>
     kind === "positional" && at > placementAt && words[at - 1]!.kind === "option" && /\d/.test(value)
@@ -127,15 +128,9 @@ function checkOrder(words: readonly CommandWord[]): void {
   expect(!replaced.some(({ value }) => value?.includes("=")), text.repeatedRoundTrips);
 }
 
-function isChinese(locale = ""): boolean {
-  return /^zh(?![a-z])/i.test(locale);
-}
-
 /** The locale's language comes first, so that a typed --lang overrides it. JSON is for programs, and ignores it. */
 export function withLocale(args: readonly string[], env: Pick<Deno.Env, "get">): readonly string[] {
-  // Windows sets none of these variables.
-  const locale = env.get("LC_ALL") || env.get("LC_MESSAGES") || env.get("LANG") || navigator.language;
-  return isChinese(locale) && !args.includes("--json") ? ["--lang=zh", ...args] : args;
+  return localeLanguage(env) === "zh" && !args.includes("--json") ? ["--lang=zh", ...args] : args;
 }
 
 /**

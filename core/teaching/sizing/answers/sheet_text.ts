@@ -24,17 +24,16 @@ export function sheetAsText(sheet: Sheet, text: SheetText, layout: TextLayout): 
       ? [label, ...clients.map((service) => cellText(service, text)), pause]
       : [label, text.sheet.allStop]
   );
+  const opening = [lead, missed, ...notices, whyNot && text.answers.sentences([whyNot.title, whyNot.text])];
   const blocks = [
-    [heading(headline), ...[lead, missed, ...notices].map((line) => line && paragraph(line))],
-    whyNot ? [paragraph(text.answers.sentences([whyNot.title, whyNot.text]))] : [],
+    [heading(headline), ...opening.map((line) => line && paragraph(line))],
     [table([[text.answers.tolerance.loss, ...columnHeads(sheet, text), text.sheet.pause], ...rows])],
     section({ ...sheet.flags, text: text.answers.sentences([sheet.flags.text, machines ?? false]) }),
     section(sheet.endpoints),
     section(sheet.risk),
-    section(sheet.proof),
-    [paragraph(sheet.assumptions)],
+    [...section(sheet.proof), paragraph(sheet.assumptions)],
   ];
-  return blocks.map((lines) => lines.filter(Boolean).join("\n")).filter(Boolean).join("\n\n");
+  return blocks.map((lines) => lines.filter(Boolean).join("\n")).join("\n\n");
 }
 
 export function columnHeads({ columns, siteCount }: Sheet, { sheet }: SheetText): string[] {
