@@ -8,12 +8,13 @@ import { FOLLOW_UP, isLoad, type OperatorEvent } from "../actions/operator_event
 import type { ClusterPlan } from "../plan.ts";
 import { Elections } from "./elections.ts";
 import { Faults } from "./faults.ts";
-import { KnownCluster, type Origin } from "./known_cluster.ts";
+import { KnownCluster } from "./known_cluster.ts";
 import { Ledger } from "./ledger.ts";
 import type { ElectionLine, Line, Section } from "./lines.ts";
 import { LogChanges, membershipChange } from "./log_changes.ts";
 import { Requests } from "./requests.ts";
 import type { StormChange } from "./storms.ts";
+import type { Origin } from "./folded_cluster.ts";
 
 export interface Account {
   readonly sections: readonly Section[];

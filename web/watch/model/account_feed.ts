@@ -1,7 +1,7 @@
 // Keeps the account of each run up to date with the run's events.
 
 import { type Account, AccountBuilder } from "#core/cluster/account/account.ts";
-import type { Origin } from "#core/cluster/account/known_cluster.ts";
+import type { Origin } from "#core/cluster/account/folded_cluster.ts";
 import type { Section } from "#core/cluster/account/lines.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";

@@ -6,7 +6,7 @@ import { type ClusterEvent, isClockEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { type Lane, rootOf } from "./lane.ts";
 import { isVisible } from "./steps.ts";
-import { KnownCluster } from "#core/cluster/account/known_cluster.ts";
+import { FoldedCluster } from "#core/cluster/account/folded_cluster.ts";
 import { reachesQuorum, workingLeaderIn } from "#core/cluster/facts/cluster_facts.ts";
 
 const STEPS_MAX = 20_000;
@@ -45,7 +45,7 @@ export function timeLineOf(lane: Lane): TimeLine {
     const origin = rootOf(lane).cluster.origin ?? null;
     const startMs = origin?.members[0]?.viewAtMs ?? archive.find((one) => !isClockEvent(one))?.atMs ??
       lane.cluster.now();
-    folds.set(lane, fold = new Fold(startMs, new KnownCluster(frame.plan, origin)));
+    folds.set(lane, fold = new Fold(startMs, new FoldedCluster(frame.plan, origin)));
   }
   fold.take(archive.slice(next).filter((one) => one.atMs <= settledMs && !isClockEvent(one)), frame);
   return fold.line;
@@ -54,11 +54,11 @@ export function timeLineOf(lane: Lane): TimeLine {
 class Fold {
   line: TimeLine;
   last: ClusterEvent | null = null;
-  readonly #cluster: KnownCluster;
+  readonly #cluster: FoldedCluster;
   /** The members that have campaigned in vain since the last fault or repair, and whether they are at it again. */
   readonly #hopeless = new Map<MemberId, boolean>();
 
-  constructor(startMs: number, cluster: KnownCluster) {
+  constructor(startMs: number, cluster: FoldedCluster) {
     this.line = { stepsMs: [], spans: [], startMs };
     this.#cluster = cluster;
     this.#updateRibbon(startMs);
@@ -119,7 +119,7 @@ class Fold {
 }
 
 /** The events of a real cluster are what the page has noticed. They name the leader, and no other role. */
-function takeObservation(cluster: KnownCluster, { member, event }: ClusterEvent, frame: ClusterFrame): void {
+function takeObservation(cluster: FoldedCluster, { member, event }: ClusterEvent, frame: ClusterFrame): void {
   const { verb = event.kind, names: [name, term] = [] } = event.kind === "operator" ? event : {};
   const id = member ?? [...frame.members, ...frame.former ?? []].find((one) => one.name === name)?.id;
   if (["role", "found", "stillLeads", "noLeader", "leaderUnknown"].includes(verb)) {
