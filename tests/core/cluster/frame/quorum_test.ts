@@ -95,3 +95,20 @@ Deno.test("the headline ends after its first sentence, in both languages", () =>
     "它的心跳阻止其他成员发起选举。",
   ], ["no stop", ""]]);
 });
+
+Deno.test("right after a large rise in round trip, the headline does not promise that no election follows", () => {
+  const cluster = settledCluster({});
+  const { sim } = cluster;
+  const term = sim.view(sim.leader()!)!.term;
+  assert.match(statusText(cluster), /prevent an election/);
+
+  sim.act({ kind: "timing", settings: { roundTripMs: 900 } });
+
+  assert.doesNotMatch(statusText(cluster), /prevent an election/);
+  sim.runFor(3000);
+  assert.ok(
+    sim.ids.some((id) =>
+      sim.view(id)!.term > term || sim.view(id)!.role !== "leader" && sim.view(id)!.leader === null
+    ),
+  );
+});
