@@ -10,6 +10,7 @@ export const NIGHTLY: readonly string[] = [
   "extras/graders/tests/write_raft/write_raft_main_e2e_test.ts",
   "extras/incidents/tests/cases_slow_test.ts",
   "extras/incidents/tests/incidents_page_e2e_test.ts",
+  "extras/incidents/tests/incidents_page_slow_test.ts",
   "extras/will_it_start/tests/against_etcd_e2e_test.ts",
   "extras/write_raft/tests/exercises_slow_test.ts",
   "extras/write_raft/tests/whole_algorithm/check_whole_slow_test.ts",
