@@ -6,6 +6,7 @@ import { Buffer } from "node:buffer";
 import { once } from "node:events";
 import type http from "node:http";
 import net from "node:net";
+import { FAULT_PORT_PATH } from "#core/etcd/link_faults.ts";
 import { phoneServer } from "#extras/game/tools/phone_server.js";
 import { projectorServer } from "#extras/game/tools/projector_server.js";
 import { Relay } from "#extras/game/tools/relay.js";
@@ -49,6 +50,10 @@ const SERVERS: Record<keyof typeof TABLES, (bench: Bench) => Promise<Served>> = 
     const { port, process } = await member(bench);
     // The row takes any path below /v3/, so take the method with the deepest messages.
     return { port, process, pathFor: (path) => path.replace(/^\/v3\w*\/.*/, "/v3/kv/txn") };
+  },
+  faults: async (bench) => {
+    const { port, process } = await member(bench);
+    return { ...await (await fetch(`http://127.0.0.1:${port}${FAULT_PORT_PATH}`)).json(), process };
   },
   metrics: async (bench) => {
     const [port] = freePorts(1)[0]!;
@@ -242,7 +247,6 @@ function pathsOf(pattern: string | RegExp): string[] {
 
 async function member(bench: Bench, ...flags: string[]) {
   const ports = freePorts(1)[0]!;
-  // Without a list of members, it serves its trace and takes faults.
   const own = singleMemberFlags(bench, "solo", ports).slice(0, -2);
   const process = await bench.member([...own, ...SHORT_TIMER_FLAGS, ...flags]).ready();
   return { port: ports[0], peerPort: ports[1], process };
