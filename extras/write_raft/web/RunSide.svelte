@@ -10,6 +10,7 @@ import EventTrack from "#web/watch/parts/playback/EventTrack.svelte";
 import SpeedControl from "#web/watch/parts/playback/SpeedControl.svelte";
 import Transport from "#web/watch/parts/playback/Transport.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
+import ActionMenu from "#web/watch/parts/actions/ActionMenu.svelte";
 import StageLayers from "#web/watch/layout/StageLayers.svelte";
 import LogCard from "#web/watch/layout/LogCard.svelte";
 import Narration from "#web/watch/layout/Narration.svelte";
@@ -31,7 +32,7 @@ const page = getPage();
     <EventTrack hasChapters={false} />
   </footer>
 </div>
-<StageLayers />
+<StageLayers {ActionMenu} />
 <Narration />
 
 <style>

@@ -9,6 +9,7 @@ import { getPage } from "#web/app/page.svelte.ts";
 import Lazy from "#web/kit/Lazy.svelte";
 import Notice from "#web/shell/Notice.svelte";
 import TopBarContent from "#web/shell/TopBarContent.svelte";
+import ActionMenu from "#web/watch/parts/actions/ActionMenu.svelte";
 import StageLayers from "#web/watch/layout/StageLayers.svelte";
 import AllControls from "#web/watch/layout/AllControls.svelte";
 import BoardTable from "./BoardTable.svelte";
@@ -126,7 +127,7 @@ function showsPicture(main: HTMLElement): void {
   </main>
   {#if step && hasTimeline}<footer class="bottom-bar"><Timeline {step} {view} {text} /></footer>{/if}
 </div>
-{#if table === null && step !== null}<StageLayers />{/if}
+{#if table === null && step !== null}<StageLayers {ActionMenu} />{/if}
 {#if page.hasStage || page.phone}<Notice isDocked />{/if}
 
 <style>

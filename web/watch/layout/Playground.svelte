@@ -42,7 +42,7 @@ function focusHeadline(): void {
   </div>
 {:else if page.phone}<PhoneShell {lesson} />
 {:else}<AppShell {lesson} />{/if}
-<StageLayers />
+<StageLayers ActionMenu={afterIntro.parts.ActionMenu} />
 <Boundary><afterIntro.parts.Narration /></Boundary>
 {#if questions.asked && page.phone && !(lesson !== undefined && panels.phoneTab === "lesson")}
   <Lazy load={() => import("../parts/what_if/AnswerSheet.svelte")} onclose={() => questions.close()}>

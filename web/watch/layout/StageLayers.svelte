@@ -1,12 +1,13 @@
 <script lang="ts">
 // What every page with an interactive stage needs: its keys, menus and popovers.
-import { onMount } from "svelte";
+import { type Component, onMount } from "svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../state/session.ts";
 import Boundary from "#web/kit/Boundary.svelte";
-import ActionMenu from "../parts/actions/ActionMenu.svelte";
 import Lazy from "#web/kit/Lazy.svelte";
 
+/** The caller brings the menu, because the first screen downloads it after the first paint. */
+let { ActionMenu }: { readonly ActionMenu: Component | undefined } = $props();
 const page = getPage();
 const { panels } = getSession();
 onMount(() => {

@@ -2,6 +2,7 @@
 
 import ActionBar from "../parts/actions/ActionBar.svelte";
 import ActionGrid from "../parts/actions/ActionGrid.svelte";
+import ActionMenu from "../parts/actions/ActionMenu.svelte";
 import AllControls from "./AllControls.svelte";
 import BottomTabs from "./BottomTabs.svelte";
 import ChapterBar from "../parts/account/ChapterBar.svelte";
@@ -30,6 +31,7 @@ import LegendButton from "../parts/legend/LegendButton.svelte";
 export default {
   ActionBar,
   ActionGrid,
+  ActionMenu,
   AllControls,
   BottomTabs,
   ChapterBar,
