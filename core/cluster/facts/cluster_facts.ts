@@ -1,4 +1,4 @@
-// What is known of a cluster at one moment, and who reaches whom, has a quorum and leads. Frames, the account, the
+// The known state of a cluster at one moment, with reachability, quorum and leadership. Frames, the account, the
 // timeline, lessons, questions and the live view each fill this type, so they cannot disagree on the rules.
 //
 // Connected is not enough: a leader needs responses from a majority of the voters itself, since no member forwards

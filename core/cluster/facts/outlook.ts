@@ -1,4 +1,4 @@
-// What the facts of a cluster imply for its future: who campaigns, who can be elected, and who may fail.
+// What the facts of a cluster imply for its future: campaigns, electable members and tolerated failures.
 
 import type { MemberId } from "../../base/ids.ts";
 import { choices } from "../../base/subsets.ts";
