@@ -14,6 +14,7 @@ const SECTIONS = {
   tcp,
   cold,
   failover: import.meta.resolve("./failover_bench.ts"),
+  features: import.meta.resolve("./features_bench.ts"),
   watches: import.meta.resolve("./watches_bench.ts"),
   idle: import.meta.resolve("./idle_bench.ts"),
   paste: import.meta.resolve("#extras/will_it_start/tests/paste_bench.ts"),

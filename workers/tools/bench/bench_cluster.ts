@@ -52,9 +52,10 @@ export class BenchCluster {
   readonly members: MemberProcess[];
   readonly #root = Deno.makeTempDirSync({ prefix: "flotilla-bench-" });
 
-  constructor(product: Product, memberCount: number) {
+  /** @param extra further flags of each member. */
+  constructor(product: Product, memberCount: number, extra: readonly string[] = []) {
     this.product = product;
-    this.specs = memberSpecs(this.#root, memberCount);
+    this.specs = memberSpecs(this.#root, memberCount).map((spec) => ({ ...spec, extra }));
     this.members = this.specs.map((spec) => product.start(spec));
   }
 

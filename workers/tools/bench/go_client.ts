@@ -19,10 +19,21 @@ export interface Round {
   readonly keys?: { readonly randomCount: number; readonly keyCount: number };
 }
 
-export interface LoadClient {
+/** What only the Go client can do. */
+export interface GoRound extends Omit<Round, "call"> {
+  readonly call: Round["call"] | "readAllByValue";
+  /** The CA file of an https:// endpoint. */
+  readonly authority?: string;
+  readonly keyCount?: number;
+  readonly valueBytes?: number;
+  /** Watches of all keys. The round ends when each has got the last put. */
+  readonly watcherCount?: number;
+}
+
+export interface LoadClient<R = Round> {
   readonly name: string;
   /** Rejects when a call fails. */
-  load(round: Round): Promise<LoadResult & { readonly slowestMs?: number }>;
+  load(round: R): Promise<LoadResult & { readonly slowestMs?: number }>;
   close(): void;
 }
 
@@ -30,7 +41,7 @@ export interface LoadClient {
  * Builds and starts the client.
  * @returns an error message on failure.
  */
-export async function startGoClient(): Promise<LoadClient | string> {
+export async function startGoClient(): Promise<LoadClient<GoRound> | string> {
   if (!existsSync(`${DEBIAN_GOPATH}/src/go.etcd.io/etcd/clientv3`)) {
     return "install golang-go and golang-etcd-server-dev";
   }
@@ -50,7 +61,7 @@ export async function startGoClient(): Promise<LoadClient | string> {
         keyCount: KEY_COUNT,
         valueBytes: VALUE_BYTES,
       };
-      child.stdin.write(`${JSON.stringify({ ...round, ...sizes, ...round.keys })}\n`);
+      child.stdin.write(`${JSON.stringify({ ...sizes, ...round, ...round.keys })}\n`);
       const { done, value } = await lines.next();
       if (done) throw new Error("the Go client has ended; its error is above");
       return JSON.parse(value);

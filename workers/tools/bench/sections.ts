@@ -65,7 +65,7 @@ The results are meaningful only on a quiet machine.`,
       "with-etcd": { help: "measure real etcd too, and print ratios; a path after it names the program" },
       "with-clone": {
         value: "DIR",
-        help: "tcp, cold, failover, growth, start, watches, idle: measure this clone of another version too",
+        help: "tcp, cold, features, failover, growth, start, watches, idle: measure this other version too",
       },
       "light-client": { help: "tcp, cold, growth: use Flotilla's own client instead of etcd's Go client" },
       seconds: { value: "N", help: "length of each measurement" },

@@ -17,17 +17,20 @@ import (
 	"time"
 
 	"go.etcd.io/etcd/clientv3"
+	"go.etcd.io/etcd/pkg/transport"
 )
 
 type round struct {
 	Endpoint        string
-	Call            string // "put", "read" or "serializableRead"
+	Authority       string // The CA file of an https:// endpoint.
+	Call            string // See round.call.
 	ClientCount     int
 	ConnectionCount int
 	KeyCount        int
 	ValueBytes      int
 	Seconds         float64
 	RandomCount     uint64 // If set, the round ends after so many calls, and picks its keys at random.
+	WatcherCount    int    // Watches of all keys. The round ends when each has got the last put.
 }
 
 type result struct {
@@ -52,12 +55,22 @@ func main() {
 		}
 		check(err)
 		for len(connections[r.Endpoint]) < r.ConnectionCount {
-			connection, err := clientv3.New(clientv3.Config{Endpoints: []string{r.Endpoint}})
-			check(err)
-			connections[r.Endpoint] = append(connections[r.Endpoint], connection)
+			connections[r.Endpoint] = append(connections[r.Endpoint], r.connect())
 		}
 		check(out.Encode(r.run(connections[r.Endpoint])))
 	}
+}
+
+func (r round) connect() *clientv3.Client {
+	config := clientv3.Config{Endpoints: []string{r.Endpoint}}
+	var err error
+	if r.Authority != "" {
+		config.TLS, err = transport.TLSInfo{TrustedCAFile: r.Authority}.ClientConfig()
+		check(err)
+	}
+	connection, err := clientv3.New(config)
+	check(err)
+	return connection
 }
 
 // run lets each client wait for its answer before it makes the next call.
@@ -68,6 +81,7 @@ func (r round) run(connections []*clientv3.Client) result {
 	}
 	value := strings.Repeat("x", r.ValueBytes)
 	latencies := make([][]time.Duration, r.ClientCount)
+	finishWatches := r.watch()
 	start := time.Now()
 	end := start.Add(time.Duration(r.Seconds * float64(time.Second)))
 	ctx, cancel := context.WithDeadline(context.Background(), end.Add(callTimeout))
@@ -96,10 +110,47 @@ func (r round) run(connections []*clientv3.Client) result {
 		}(client)
 	}
 	clients.Wait()
+	finishWatches()
 	return summarize(latencies, time.Since(start))
 }
 
-func (r round) call(ctx context.Context, kv clientv3.KV, key, value string) (err error) {
+// watch opens the round's watches, and returns the function that waits until they have got every event.
+func (r round) watch() (finish func()) {
+	const watchersPerConnection, lastKey = 100, "bench/last"
+	var connections []*clientv3.Client
+	var watchers sync.WaitGroup
+	for i := 0; i < r.WatcherCount; i++ {
+		if i%watchersPerConnection == 0 {
+			connections = append(connections, r.connect())
+		}
+		connection := connections[len(connections)-1]
+		responses := connection.Watch(context.Background(), "bench/", clientv3.WithPrefix(), clientv3.WithCreatedNotify())
+		<-responses
+		watchers.Add(1)
+		go func() {
+			defer watchers.Done()
+			for response := range responses {
+				check(response.Err())
+				if string(response.Events[len(response.Events)-1].Kv.Key) == lastKey {
+					return
+				}
+			}
+		}()
+	}
+	return func() {
+		if r.WatcherCount == 0 {
+			return
+		}
+		_, err := connections[0].Put(context.Background(), lastKey, "")
+		check(err)
+		watchers.Wait()
+		for _, connection := range connections {
+			connection.Close()
+		}
+	}
+}
+
+func (r round) call(ctx context.Context, kv *clientv3.Client, key, value string) (err error) {
 	switch r.Call {
 	case "put":
 		_, err = kv.Put(ctx, key, value)
@@ -107,6 +158,8 @@ func (r round) call(ctx context.Context, kv clientv3.KV, key, value string) (err
 		_, err = kv.Get(ctx, key)
 	case "serializableRead":
 		_, err = kv.Get(ctx, key, clientv3.WithSerializable())
+	case "readAllByValue":
+		_, err = kv.Get(ctx, "", clientv3.WithPrefix(), clientv3.WithSort(clientv3.SortByValue, clientv3.SortAscend))
 	default:
 		err = fmt.Errorf("unknown call %q", r.Call)
 	}
