@@ -29,7 +29,7 @@ export function tlsServer(
   };
   let shown = sides.own.current;
   const server = tls.createServer(
-    { ...sides.server, ...shown, handshakeTimeout: HANDSHAKE_MS_MAX },
+    { ...sides.server, ...shown, handshakeTimeout: HANDSHAKE_MS_MAX, noDelay: true },
     (socket) => {
       const problem = brokenRule(socket, sides);
       if (problem === null) onConnection(socket);
