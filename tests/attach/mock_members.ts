@@ -27,6 +27,9 @@ export class MockMembers {
   readonly traced = new Map<number, object>();
   /** The commit index of all members. */
   index = 0;
+  /** The ID of all members' data. Without one, they are etcd. */
+  dataId: string | null = "first";
+  isTraced = true;
   /** Listed members that have not started, and so have no name. */
   readonly unstarted = new Set<number>();
   /** The faults that each member reports in its trace. */
@@ -95,8 +98,12 @@ export class MockMembers {
     const answer = this.answers.get(path);
     if (typeof answer === "function") return answer();
     switch (path) {
-      case "/version":
-        return Response.json({ etcdserver: "3.4.0", flotilla: "1.0.0", trace: "/trace", byHand: true });
+      case "/version": {
+        if (this.dataId === null) return Response.json({ etcdserver: "3.4.0" });
+        const data = { member: this.#idAt(number).toString(16), id: this.dataId };
+        const tracing = this.isTraced && { trace: "/trace", byHand: true };
+        return Response.json({ etcdserver: "3.4.0", flotilla: "1.0.0", data, ...tracing });
+      }
       case "/trace": {
         const body = new ReadableStream({ start: (trace) => void this.#traces.set(number, trace) });
         this.beat(number);

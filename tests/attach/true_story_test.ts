@@ -55,19 +55,19 @@ async function restart(page: Page, members: MockMembers, state: object, numbers 
 }
 
 for (
-  const [sign, state] of Object.entries({
-    "a lower term": { term: 2, index: 50 },
-    "a leader with a shorter log": { term: 3, index: 4 },
-    "another cluster ID": { term: 3, index: 50, clusterIds: new Map([[1, 7], [2, 7], [3, 7]]) },
+  const [sign, [before, after]] of Object.entries({
+    "new data with the old term and index": [{}, { dataId: "second" }],
+    "a shorter log of etcd's": [{ dataId: null }, { term: 4, index: 8 }],
+    "another cluster ID": [{}, { index: 50, clusterIds: new Map([[1, 7], [2, 7], [3, 7]]) }],
   })
 ) {
   pageWalk(
     `${sign} shows that the cluster was started over, and the page forgets the old one`,
     1,
     async ({ page, url }) => {
-      const members = await attach(page, url, { term: 3, index: 20 }), account = accountOf(page);
+      const members = await attach(page, url, { term: 3, index: 20, ...before }), account = accountOf(page);
 
-      await restart(page, members, state);
+      await restart(page, members, after);
       await account.getByText(STARTED_OVER).waitFor();
       await members.polled();
       Object.assign(members, { leader: 2, term: members.term + 1 });
@@ -77,6 +77,18 @@ for (
     },
   );
 }
+
+pageWalk(
+  "members without a trace that start over between two polls are noticed",
+  1,
+  async ({ page, url }) => {
+    const members = await attach(page, url, { isTraced: false });
+
+    members.dataId = "second";
+
+    await accountOf(page).getByText(STARTED_OVER).waitFor();
+  },
+);
 
 pageWalk(
   "a restart on the same data, and one member in the wrong folder, keep the story",
@@ -161,6 +173,20 @@ pageWalk("a real member's data is deleted only after the visitor has agreed", 1,
   await dialog.getByRole("button", { name: "Remove it" }).click();
   await dialog.waitFor({ state: "detached" });
   assert.deepEqual(command.received, [{ kind: "remove", member: "n3" }]);
+});
+
+pageWalk("a double click on Restart restarts a member once", 1, async ({ page, url }) => {
+  const { members, command } = await attachThrough(page, url, "control");
+  const button = page.locator("[data-fault=stopped]").getByRole("button", { name: "Restart" });
+  command.status.members[2].running = false;
+
+  await button.click();
+  await button.evaluate((element) =>
+    element.dispatchEvent(new MouseEvent("click", { bubbles: true, detail: 2 }))
+  );
+  await members.polled();
+
+  assert.deepEqual(command.received, [{ kind: "restart", member: "n3" }]);
 });
 
 pageWalk("a write without a login says so, until the visitor logs in", 1, async ({ page, url }) => {

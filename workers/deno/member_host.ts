@@ -37,6 +37,7 @@ import { withListedSpelling } from "./start/url_aliases.ts";
 import { openOwnMember, type StoredMember } from "./start/stored_member.ts";
 import { notifySystemd } from "./process/systemd_notify.ts";
 import { refusalOfV2Keys } from "./v2/removal.ts";
+import { dataIdentityOf } from "./version.ts";
 
 export interface SpecialSettings {
   /** Changed Raft settings, for tests with broken rules. */
@@ -235,6 +236,7 @@ async function runStored(
     isRestart,
     isUnlisted: special.isUnlisted ?? false,
     isByHand: special.isUnlisted === true || special.reader?.isTerminal === true,
+    data: special.reader && dataIdentityOf(options.id, special.reader.createdAtMs),
     reader: special.reader,
     secret: special.secret,
     ...ports,

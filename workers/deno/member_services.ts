@@ -18,7 +18,7 @@ import type { PeerHttp } from "./peer/peer_http.ts";
 import type { SignedTokens } from "./credentials/signed_tokens.ts";
 import { commonNameOf } from "./credentials/tls_files.ts";
 import { V2Api } from "./v2/http.ts";
-import type { Versions } from "./version.ts";
+import type { DataIdentity, Versions } from "./version.ts";
 import { ApiHost } from "./api/api_host.ts";
 import type { ClientPort } from "./api/client_port.ts";
 import { FaultControl, type FindLagging } from "./api/fault_control.ts";
@@ -53,6 +53,8 @@ export interface ServedMember extends ClientPorts {
   readonly outputs: readonly Output[];
   /** A person has started it: at a terminal, or without a list of members. */
   readonly isByHand: boolean;
+  /** An observer has none. */
+  readonly data?: DataIdentity | undefined;
   /** If set, only requests whose path begins with it are served. */
   readonly secret?: string | undefined;
 }
@@ -154,6 +156,7 @@ export class MemberServices {
       trace: this.#trace,
       faults: this.#faults,
       isByHand: this.#parts.isByHand,
+      data: this.#parts.data,
       policy: pagePolicy(config, config.advertiseClientUrls),
       secret,
     });

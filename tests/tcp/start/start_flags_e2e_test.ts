@@ -79,6 +79,26 @@ toolTest(
     }),
 );
 
+Deno.test("the ID of a member's data outlasts a crash, but not a deletion", () =>
+  withBench(async (bench) => {
+    const [ports] = freePorts(1) as [[number, number]];
+    const dataAtStart = async () => {
+      const member = await bench.member(singleMemberFlags(bench, "a", ports)).ready();
+      const { data } = await askMember<{ data: { member: string; id: string } }>(urlAt(ports[0]), "/version");
+      await member.kill("SIGKILL");
+      return data;
+    };
+
+    const first = await dataAtStart();
+    const restarted = await dataAtStart();
+    Deno.removeSync(`${bench.root}/a`, { recursive: true });
+    const second = await dataAtStart();
+
+    assert.deepEqual(restarted, first);
+    assert.equal(second.member, first.member);
+    assert.notEqual(second.id, first.id);
+  }));
+
 Deno.test("a data directory remembers its release, and a joining member adopts its cluster's", () =>
   withBench(async (bench) => {
     const [first, second] = freePorts(2) as [[number, number], [number, number]];

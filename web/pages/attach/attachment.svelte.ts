@@ -309,29 +309,34 @@ export class Attachment {
 
   #stopPolling(watch: EndpointWatch): void {
     watch.close();
+    this.#history.forget(watch.endpoint);
     this.endpoints = this.endpoints.filter((other) => other !== watch);
   }
 
   #watch(endpoint: Endpoint, isNamed: boolean, signal: AbortSignal): EndpointWatch {
-    return new EndpointWatch(endpoint, {
+    const watch: EndpointWatch = new EndpointWatch(endpoint, {
       isNamed,
       login: this.#login,
       base: this.#baseOf(endpoint),
       signal,
-      onUpdate: () => this.#handleUpdate(signal),
+      onUpdate: () => this.#handlePoll(watch, signal),
       onBeat: (news) => this.#handleBeat(news, signal),
     });
+    return watch;
+  }
+
+  #handlePoll(watch: EndpointWatch, signal: AbortSignal): void {
+    if (signal.aborted || !this.endpoints.includes(watch)) return;
+    this.clusterId ??= this.endpoints.find(({ answers }) => answers)?.status?.header.clusterId ?? null;
+    this.#history.take(watch.reply, { clusterId: this.clusterId, nowMs: Date.now() });
+    if (!this.#history.isStartedOver) return this.#handleUpdate(signal);
+    // The old cluster's users are gone too.
+    this.#reconnect(null);
+    this.#sequencer = new EventSequencer({ isStartedOver: true });
   }
 
   #handleUpdate(signal: AbortSignal): void {
     if (signal.aborted) return;
-    this.clusterId ??= this.endpoints.find(({ answers }) => answers)?.status?.header.clusterId ?? null;
-    if (this.#history.isStartedOver(this.endpoints, this.clusterId)) {
-      // The old cluster's users are gone too.
-      this.#reconnect(null);
-      this.#sequencer = new EventSequencer({ isStartedOver: true });
-      return;
-    }
     if (!this.#isEveryoneNamed()) this.#wakeMembers.abort();
     this.#agree();
     this.#alignReports();

@@ -29,6 +29,8 @@ export interface Release {
   readonly trace: string | null;
   /** A person has started it, and no service manager. */
   readonly isByHand: boolean;
+  /** The ID of a Flotilla member's data, which outlasts a restart but not a deletion. */
+  readonly data: { readonly member: HexId; readonly id: string } | null;
 }
 
 /** What a line of a member's trace adds to the events. */
@@ -143,7 +145,7 @@ export class EndpointWatch {
       this.#recordStatus(result);
       this.#askedAtMs = askedAtMs;
       if (positionOf(this) !== before) this.#changedAtMs = this.polledAtMs;
-      if (this.answers && this.release === null) await this.#fetchRelease();
+      if (this.answers) await this.#updateRelease();
       // The update may ask for the next poll at once.
       this.#wake = new AbortController();
       this.#onUpdate();
@@ -173,32 +175,26 @@ export class EndpointWatch {
     this.silentSinceMs = null;
   }
 
-  async #fetchRelease(): Promise<void> {
+  async #updateRelease(): Promise<void> {
+    const isFirst = this.release === null;
+    // Only the end of a trace stream shows a restart between two polls, after which the data may be new.
+    const mayBeOutdated = Boolean(this.release?.data) && this.trace === null;
+    if (!isFirst && !mayBeOutdated) return;
     const result = await this.gateway.get("/version");
     if (result.kind !== "ok") return;
-    const { etcdserver, flotilla, trace, byHand } = result.value;
-    this.release = {
-      etcd: typeof etcdserver === "string" ? etcdserver : this.status?.version ?? "",
-      flotilla: typeof flotilla === "string" ? flotilla : null,
-      // Only a path on this same member is accepted, whatever the answer contains.
-      trace: typeof trace === "string" && /^\/[a-z/]{1,60}$/.test(trace) && !trace.startsWith("//")
-        ? trace
-        : null,
-      isByHand: byHand === true,
-    };
-    if (this.release.trace !== null && this.trace === null) {
-      this.trace = new TraceWatch(this.gateway, this.release.trace, {
-        signal: this.#signal,
-        times: this.times,
-        onBeat: (beat, ballots) => this.#takeBeat(beat, ballots),
-        // When a stream ends, /version is read again before another one is opened: the release may have
-        // changed. A stream that was refused is not requested again until the member has been silent.
-        onEnd: (hasBegun) => {
-          this.trace = null;
-          if (hasBegun) this.release = null;
-        },
-      });
-    }
+    const release = this.release = releaseOf(result.value, this.status);
+    if (!isFirst || release.trace === null || this.trace !== null) return;
+    this.trace = new TraceWatch(this.gateway, release.trace, {
+      signal: this.#signal,
+      times: this.times,
+      onBeat: (beat, ballots) => this.#takeBeat(beat, ballots),
+      // When a stream ends, /version is read again before another one is opened: the release may have
+      // changed. A stream that was refused is not requested again until the member has been silent.
+      onEnd: (hasBegun) => {
+        this.trace = null;
+        if (hasBegun) this.release = null;
+      },
+    });
   }
 
   #takeBeat(beat: TraceLine, ballots: readonly Ballot[]): void {
@@ -222,4 +218,18 @@ export class EndpointWatch {
       await pause(this.answers ? METRICS_INTERVAL_MS : POLL_INTERVAL_MS, this.#signal);
     }
   }
+}
+
+function releaseOf({ etcdserver, flotilla, trace, byHand, data }: Json, status: Status | null): Release {
+  const { member, id } = Object(data);
+  return {
+    etcd: typeof etcdserver === "string" ? etcdserver : status?.version ?? "",
+    flotilla: typeof flotilla === "string" ? flotilla : null,
+    // Only a path on this same member is accepted, whatever the answer contains.
+    trace: typeof trace === "string" && /^\/[a-z/]{1,60}$/.test(trace) && !trace.startsWith("//")
+      ? trace
+      : null,
+    isByHand: byHand === true,
+    data: typeof member === "string" && typeof id === "string" ? { member, id } : null,
+  };
 }

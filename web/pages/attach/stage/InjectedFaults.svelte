@@ -23,6 +23,7 @@ const faults = $derived(canRepair ? control!.faults : faultStatus ? injectedFaul
       <button
         type="button"
         class="btn sm"
+        data-once
         onclick={() => control!.send(repair).catch((error) => page.report(error))}>
         {text.repairs[kind]}
       </button>
