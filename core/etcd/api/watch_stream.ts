@@ -17,6 +17,7 @@ import { eventItems } from "../../member/wire/large_answers.ts";
 import { smallFields } from "../../member/wire/large_message.ts";
 import { call, type CallMethod, type CallReply } from "../../member/wire/rpc.ts";
 import { headerOf, type MemberAnswer, resultOf } from "./answers.ts";
+import { encodeEventsResponse } from "./kv_responses.ts";
 import type { MemberCall } from "./member_port.ts";
 import { WatchIds } from "./watch_ids.ts";
 
@@ -80,24 +81,28 @@ function sendResponse(
 ): void {
   const result = resultOf(answer, "watch");
   const stored = storedEventsOf(result);
-  const fields = fieldsOf(answer, result, ids);
+  const watchId = ids.ofResponse(result);
+  if (stored === null && result.events.length > 0) {
+    return reply.sendEncoded(() => encodeEventsResponse(result, answer.header, watchId));
+  }
+  const fields = fieldsOf(answer, result, watchId);
+  if (stored === null) return reply.send(fields);
   const whole = {
     ...fields,
     get events() {
       return result.events.map(eventToWire);
     },
   };
-  if (stored === null) return reply.send(whole);
   const items = eventItems(stored, WatchResponseSchema.field.events.number);
   reply.send(whole, [smallFields(WatchResponseSchema, fields), { kind: "items", name: "events", items }]);
 }
 
 /** All fields but the events. */
-function fieldsOf(answer: MemberAnswer, result: WatchResult, ids: WatchIds) {
+function fieldsOf(answer: MemberAnswer, result: WatchResult, watchId: bigint) {
   const { created, cancelled, cancelReason, compactRevision, fragment } = result;
   return {
     header: headerOf(answer),
-    watchId: ids.ofResponse(result),
+    watchId,
     created,
     canceled: cancelled,
     cancelReason,

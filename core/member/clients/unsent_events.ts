@@ -29,7 +29,8 @@ export class UnsentEvents {
 
   /** Call this when the store's pages are about to be replaced. */
   detach(): void {
-    const responses = [...this.#attached.values()].flat();
+    // Watches may share their events.
+    const responses = [...new Set([...this.#attached.values()].flat())];
     this.#attached.clear();
     StoredEvents.detach(responses.filter((events) => events instanceof StoredEvents));
     const copies = new PairCopies();

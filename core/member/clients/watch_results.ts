@@ -11,16 +11,26 @@ const EVENT_OVERHEAD_BYTES = 64;
 const storedEvents = new WeakMap<WatchResult, StoredEvents>();
 
 /** A response with these events. */
-export function withEvents(response: WatchResult, events: readonly WatchEvent[] | StoredEvents): WatchResult {
-  if (!(events instanceof StoredEvents)) return { ...response, events };
-  const large: WatchResult = {
-    ...response,
-    get events() {
-      return events.events;
-    },
+export function eventsResult(
+  { watchId, revision, fragment }: Pick<WatchResult, "watchId" | "revision" | "fragment">,
+  events: readonly WatchEvent[] | StoredEvents,
+): WatchResult {
+  const isStored = events instanceof StoredEvents;
+  const response: WatchResult = {
+    kind: "watch",
+    revision,
+    created: false,
+    cancelled: false,
+    cancelReason: "",
+    compactRevision: 0,
+    fragment,
+    events: isStored ? [] : events,
+    watchId,
   };
-  storedEvents.set(large, events);
-  return large;
+  if (!isStored) return response;
+  Object.defineProperty(response, "events", { get: () => events.events });
+  storedEvents.set(response, events);
+  return response;
 }
 
 /** The events of a large response, or null. */
@@ -33,17 +43,8 @@ type ResultFields =
   & { readonly watchId: WatchId; readonly store: KvStore };
 
 export function result({ store, ...fields }: ResultFields): WatchResult {
-  return {
-    kind: "watch",
-    revision: store.revision,
-    created: false,
-    cancelled: false,
-    cancelReason: "",
-    compactRevision: 0,
-    fragment: false,
-    events: [],
-    ...fields,
-  };
+  const { watchId } = fields;
+  return { ...eventsResult({ watchId, revision: store.revision, fragment: false }, []), ...fields };
 }
 
 /**
@@ -65,7 +66,8 @@ export function fragmentsOf(
     parts.at(-1)!.push(event);
     bytes += eventBytes;
   }
-  return parts;
+  // Other watches may share the list.
+  return parts.length === 1 ? [events] : parts;
 }
 
 function sizeOf({ kv, prevKv }: WatchEvent): number {

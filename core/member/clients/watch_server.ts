@@ -23,11 +23,12 @@ import type { Revision } from "../../base/ids.ts";
 import { Pace } from "../../base/steps.ts";
 import type { Changes } from "../kv/changes.ts";
 import type { KvStore } from "../kv/kv_store.ts";
+import { SharedReadings } from "../kv/shared_readings.ts";
 import { StoredEvents } from "../kv/stored_events.ts";
 import { WatchHub, type WatchHubState, type WatchId, type WatchResponse } from "../kv/watch_hub.ts";
 import type { WatchCreate, WatchMessage, WatchResult } from "../io.ts";
 import { UnsentEvents } from "./unsent_events.ts";
-import { fragmentsOf, result, withEvents } from "./watch_results.ts";
+import { eventsResult, fragmentsOf, result } from "./watch_results.ts";
 
 /** Unacknowledged responses at which a stream gets no more events. Each holds 1 MiB, or a single revision. */
 export const UNACKED_EVENTS_MAX = 16;
@@ -233,30 +234,37 @@ export class WatchServer {
   }
 
   #serveEvents(store: KvStore): void {
-    const pace = new Pace(STEP_CHANGES);
+    const pace = new Pace(STEP_CHANGES), shared = new SharedReadings();
     let last = 0;
     for (const requestId of this.#hub.streamsBehind(this.#state.lastServed)) {
       if (pace.left <= 0) break;
-      this.#sendPendingEvents(requestId, store, pace);
+      this.#sendPendingEvents(requestId, { store, pace, shared });
       last = requestId;
     }
     this.#state.lastServed = pace.left > 0 ? 0 : last;
   }
 
-  #sendPendingEvents(requestId: number, store: KvStore, pace: Pace): void {
+  #sendPendingEvents(
+    requestId: number,
+    { store, pace, shared }: {
+      readonly store: KvStore;
+      readonly pace: Pace;
+      readonly shared: SharedReadings;
+    },
+  ): void {
     const stream = this.#state.streams.get(requestId);
     const { seeksWatchedKeys, packsWatchResponses, keepsWatchedHistory, hasWholeCompactRevision } =
       this.#options;
     const step = { pace, seeksWatchedKeys, packsWatchResponses, hasWholeCompactRevision };
     while (stream && stream.unackedCount < UNACKED_EVENTS_MAX) {
-      const response = this.#hub.take(store, requestId, step);
+      const response = this.#hub.take(store, requestId, step, shared);
       if (response === null) return;
       const { watchId, compactRevision } = response;
       if (compactRevision !== null) {
         removeWatch(stream, watchId);
         // etcd sets no revision here, because the watch is not complete up to any revision.
         this.#send(requestId, result({ watchId, store, revision: 0, cancelled: true, compactRevision }));
-      } else this.#sendEvents(requestId, stream, response, store);
+      } else this.#sendEvents(requestId, stream, response);
     }
     if (stream && !keepsWatchedHistory) this.#hub.onFull(requestId);
   }
@@ -293,12 +301,7 @@ export class WatchServer {
     this.#send(requestId, result({ watchId, store, created: true }));
   }
 
-  #sendEvents(
-    requestId: number,
-    stream: Stream,
-    { watchId, revision, events }: WatchResponse,
-    store: KvStore,
-  ): void {
+  #sendEvents(requestId: number, stream: Stream, { watchId, revision, events }: WatchResponse): void {
     if (stream.idle.has(watchId)) stream.idle.set(watchId, false);
     const parts = events instanceof StoredEvents
       ? events.parts()
@@ -306,9 +309,8 @@ export class WatchServer {
       ? fragmentsOf(events, this.#options.fragmentBytes)
       : [events];
     parts.forEach((part, i) => {
-      const response = result({ watchId, store, revision, fragment: i < parts.length - 1 });
       if (this.#state.streams.has(requestId)) this.#unsent.add(requestId, part);
-      this.#send(requestId, withEvents(response, part));
+      this.#send(requestId, eventsResult({ watchId, revision, fragment: i < parts.length - 1 }, part));
     });
   }
 

@@ -16,6 +16,7 @@ import { KeptHistory, type KeptHistoryState, LAG_BYTES_MAX } from "./kept_histor
 import type { KvStore } from "./kv_store.ts";
 import { OverlappingHistory } from "./overlapping_history.ts";
 import { firstIndex } from "./record_page.ts";
+import { type SharedReading, SharedReadings } from "./shared_readings.ts";
 import { SpanIndex } from "./span_index.ts";
 import type { StoredEvents, WatchEvent } from "./stored_events.ts";
 import { RESPONSE_BYTES_MAX, type WatchFilter, type WatchReading, type WatchStep } from "./watch_reading.ts";
@@ -369,11 +370,13 @@ export class WatchHub {
   /**
    * The next response for a stream, or null when all its watches are up to date or the step is over. Call it
    * only while the client can take more. The watches of a stream take turns.
+   * @param shared the same for all calls of a step.
    */
   take(
     store: KvStore,
     streamId: WatchStreamId,
     step: WatchStep = { pace: new Pace(Infinity), seeksWatchedKeys: true, packsWatchResponses: true },
+    shared = new SharedReadings(),
   ): WatchResponse | null {
     const { behind } = this.#stream(streamId);
     for (const watcher of behind) {
@@ -386,16 +389,23 @@ export class WatchHub {
         this.#leave(watcher);
         // A client may start again at the revision that it is told.
         const compactRevision = store.compactRevision + (mayMissDeletions ? 1 : 0);
-        return responseTo(watcher, store, { compactRevision });
+        return withoutEvents(watcher, store, compactRevision);
       }
-      const { response, isOver } = readOn(watcher, history, step);
-      if (!isOver) {
-        behind.delete(watcher);
-        if (watcher.cursor <= store.revision) behind.add(watcher);
-        else delete watcher.isLate;
-      }
-      if (response !== null) return response;
-      if (isOver) return null;
+      const read = readShared(watcher, history, { step, shared });
+      if (read === null) return null;
+      watcher.cursor = read.next;
+      behind.delete(watcher);
+      if (watcher.cursor <= store.revision) behind.add(watcher);
+      else delete watcher.isLate;
+      if (read.events === null) continue;
+      const revision = step.packsWatchResponses ? read.next - 1 : history.revision;
+      return {
+        kind: "watch",
+        watchId: watcher.watchId,
+        revision,
+        events: read.events,
+        compactRevision: null,
+      };
     }
     this.#behind.delete(streamId);
     return null;
@@ -409,7 +419,7 @@ export class WatchHub {
     const stream = this.#stream(streamId);
     const watcher = stream.watchers.get(watchId);
     if (watcher === undefined || stream.behind.has(watcher) || isEarly(watcher, store)) return null;
-    return responseTo(watcher, store, {});
+    return withoutEvents(watcher, store, null);
   }
 
   #stream(id: WatchStreamId): Stream {
@@ -487,36 +497,52 @@ function touches(changes: Changes, { from, end }: KeySpan): boolean {
   });
 }
 
-/** Reads history from the cursor on, until a response is full, the history ends, or the step is over. */
-function readOn(
+type Read = Pick<SharedReading, "next" | "events">;
+
+/** Like `readOn`, but takes another watcher's result if it is the same, and fits into the step. */
+function readShared(
   watcher: Watcher,
-  store: KvStore,
-  step: WatchStep,
-): { readonly response: WatchResponse | null; readonly isOver: boolean } {
-  const reading = watcher.reading ?? store.beginWatch(watcher.cursor);
-  const cursor = store.readWatch(watcher, reading, step);
-  if (cursor === null) {
+  history: KvStore,
+  { step, shared }: { readonly step: WatchStep; readonly shared: SharedReadings },
+): Read | null {
+  if (watcher.reading !== undefined) return readOn(watcher, history, step);
+  const { pace } = step, from = watcher.cursor;
+  const found = shared.find(history, watcher, from);
+  if (found !== undefined && found.work < pace.left) {
+    pace.spend(found.work);
+    return found;
+  }
+  const leftBefore = pace.left;
+  const read = readOn(watcher, history, step);
+  if (read === null) return null;
+  const { next, events } = read;
+  shared.add({ history, filter: watcher, from, next, events, work: leftBefore - pace.left });
+  return read;
+}
+
+/** Reads history from the cursor on, until a response is full or the history ends. Null if the step ends first. */
+function readOn(watcher: Watcher, history: KvStore, step: WatchStep): Read | null {
+  const reading = watcher.reading ?? history.beginWatch(watcher.cursor);
+  const next = history.readWatch(watcher, reading, step);
+  if (next === null) {
     watcher.reading = reading;
-    return { response: null, isOver: true };
+    return null;
   }
   delete watcher.reading;
-  watcher.cursor = cursor;
   const { changes, wireBytes } = reading;
-  if (changes.length === 0) return { response: null, isOver: false };
+  if (changes.length === 0) return { next, events: null };
   const isMany = changes.length > SMALL_EVENTS_MAX || wireBytes > SMALL_BYTES_MAX;
   const work = changes.length * EVENT_WORK + Math.floor(wireBytes / BYTES_PER_WORK);
   step.pace.spend(isMany ? Math.floor(work / STORED_WORK) : work);
-  const events = store.eventsOf(reading, isMany);
-  const revision = step.packsWatchResponses ? cursor - 1 : store.revision;
-  return { response: responseTo(watcher, store, { events, revision }), isOver: false };
+  return { next, events: history.eventsOf(reading, isMany) };
 }
 
-function responseTo(
+function withoutEvents(
   { watchId }: Watcher,
   { revision }: KvStore,
-  content: Partial<Pick<WatchResponse, "revision" | "events" | "compactRevision">>,
+  compactRevision: Revision | null,
 ): WatchResponse {
-  return { kind: "watch", watchId, revision, events: [], compactRevision: null, ...content };
+  return { kind: "watch", watchId, revision, events: [], compactRevision };
 }
 
 function copyOf(watcher: Readonly<Watcher>): Watcher {

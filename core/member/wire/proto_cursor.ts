@@ -83,6 +83,12 @@ export class ProtoWriter {
     this.#at = copyInto(this.#bytes, this.#at, value);
   }
 
+  /** Fields that are encoded already. */
+  fields(encoded: Uint8Array): void {
+    this.#reserve(encoded.length);
+    this.#at = copyInto(this.#bytes, this.#at, encoded);
+  }
+
   /**
    * Begins a nested message.
    * @returns the argument for `close`.

@@ -63,6 +63,8 @@ export interface CallHandler<Message> {
 export interface CallReply<Fields> {
   /** @param large the same response, if it is large. */
   send(fields: Fields, large?: LargeMessage | null): void;
+  /** Like `send`, for a response that has its own protobuf encoder. */
+  sendEncoded(toBytes: () => Uint8Array): void;
   end(error: EtcdError | null): void;
 }
 
@@ -101,6 +103,10 @@ function openCall<In extends DescMessage, Out extends DescMessage>(
     send: (fields, large = null) => {
       if (!isOver) sink.send(wireResponse(output, fields, large));
     },
+    sendEncoded: (toBytes) => {
+      if (isOver) return;
+      sink.send({ toBytes, toJson: () => jsonOf(output, fromBinary(output, toBytes())), large: null });
+    },
     end: (error) => {
       if (isOver) return;
       isOver = true;
@@ -138,7 +144,11 @@ function wireResponse<Out extends DescMessage>(
 ): WireResponse {
   return {
     toBytes: () => toBinary(output, create(output, fields)),
-    toJson: () => toJson(output, create(output, fields), { useProtoFieldName: true }),
+    toJson: () => jsonOf(output, create(output, fields)),
     large,
   };
+}
+
+function jsonOf<Out extends DescMessage>(output: Out, message: MessageShape<Out>): JsonValue {
+  return toJson(output, message, { useProtoFieldName: true });
 }

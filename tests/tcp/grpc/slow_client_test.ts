@@ -52,3 +52,25 @@ Deno.test("a stuck JSON stream encodes one large response", () => {
 
   assert.equal(encodedCountOf((response) => lines.write(response, () => {})), 1);
 });
+
+Deno.test("a burst of responses is acknowledged at once, after other input; a single response without delay", async () => {
+  const stream = new ServerStream(new ServerConnection(stuckSocket(), () => {}), 1, 65_535);
+  const acks = [];
+  let sink;
+  const open = (given) => {
+    sink = given;
+    return { ackResponses: (count) => acks.push(count) };
+  };
+  new GrpcStream({ stream, headers: new Map(), traffic: {} }, { takesMany: true, open });
+  const send = async (count: number) => {
+    for (let at = 0; at < count; at++) sink.send({ toBytes: () => new Uint8Array(10), large: null });
+    await null;
+  };
+
+  await send(1);
+  await send(16);
+  const beforeInput = [...acks];
+  await new Promise(afterIo);
+
+  assert.deepEqual([beforeInput, acks], [[1], [1, 16]]);
+});

@@ -3,10 +3,12 @@
 
 import { gunzipSync } from "node:zlib";
 import { ETCD_ERRORS, type EtcdError, type GrpcCode, otherError } from "#core/base/etcd_error.ts";
+import { UNACKED_EVENTS_MAX } from "#core/member/clients/watch_server.ts";
 import { messagePieces } from "#core/member/wire/large_message.ts";
 import type { CallSink, OpenCall, WireResponse } from "#core/member/wire/rpc.ts";
 import { guarded } from "../net/request_failure.ts";
 import { AWAITED_BYTES_MIN, SerialQueue } from "../net/serial_queue.ts";
+import { afterIo } from "../turns.ts";
 import { startDeadline } from "./deadline.ts";
 import {
   ANSWER_HEADERS,
@@ -31,6 +33,9 @@ export interface StreamMethod {
   open(sink: CallSink, metadata: ReadonlyMap<string, string>): OpenCall | EtcdError;
 }
 
+/** A watch stream waits for an acknowledgement after this many responses. */
+const BURST_COUNT = UNACKED_EVENTS_MAX;
+
 export class GrpcStream implements StreamListener {
   readonly #parts: CallParts;
   readonly #takesMany: boolean;
@@ -44,6 +49,8 @@ export class GrpcStream implements StreamListener {
   #answering = false;
   /** A large response is sent in pieces, and others wait for it. */
   readonly #queue = new SerialQueue();
+  /** Responses that are sent, and not yet acknowledged to the call. */
+  #sentCount = 0;
   #isOver = false;
 
   constructor(parts: CallParts, method: StreamMethod) {
@@ -147,7 +154,7 @@ export class GrpcStream implements StreamListener {
 
   #send(response: WireResponse): void {
     const { stream, traffic } = this.#parts;
-    const onSent = () => this.#call?.ackResponses(1);
+    const onSent = () => this.#onSent();
     this.#beginAnswer();
     this.#queue.add((onDone) => {
       const onAllSent = () => {
@@ -167,6 +174,21 @@ export class GrpcStream implements StreamListener {
       stream.sendData(frameHeader(sizeBytes));
       stream.sendPieces(pieces, onAllSent);
     });
+  }
+
+  /**
+   * Acknowledges the responses of one turn together. After a burst, other requests come first: a write then
+   * need not wait for a thousand watchers, and each of them gets several events in one response.
+   */
+  #onSent(): void {
+    if (!this.#takesMany) return this.#call?.ackResponses(1);
+    if (++this.#sentCount > 1) return;
+    const acknowledge = () => {
+      const count = this.#sentCount;
+      this.#sentCount = 0;
+      this.#call?.ackResponses(count);
+    };
+    queueMicrotask(() => this.#sentCount >= BURST_COUNT ? afterIo(acknowledge) : acknowledge());
   }
 
   #beginAnswer(): void {

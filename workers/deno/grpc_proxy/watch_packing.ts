@@ -2,14 +2,14 @@
 // etcd and older members send responses of any size, and a header may be ahead of the events.
 
 import { RESPONSE_BYTES_MAX, RESPONSE_OVERHEAD_BYTES } from "#core/member/kv/watch_reading.ts";
-import type { Event, KeyValue } from "#core/member/wire/gen/kv_pb.ts";
+import type { EncodedEvent } from "./watch_encoding.ts";
 
-/** Upper bound on the size of a pair in an event, without its key and value. It covers the event's own fields too. */
-const PAIR_OVERHEAD_BYTES = 64;
+/** Counted for each event, so that a limit on bytes also limits the number of small events that are held. */
+const EVENT_OVERHEAD_BYTES = 64;
 const EVENTS_BYTES_MAX = RESPONSE_BYTES_MAX - RESPONSE_OVERHEAD_BYTES;
 
 export interface PackedEvents {
-  readonly events: Event[];
+  readonly events: EncodedEvent[];
   /** Upper bound on their size. */
   sizeBytes: number;
   /** The next response continues this one's revision. */
@@ -17,8 +17,8 @@ export interface PackedEvents {
 }
 
 /** Only a single revision exceeds the limit, and is then split if the client allows fragments. */
-export function packEvents(events: readonly Event[], allowsFragments: boolean): PackedEvents[] {
-  const revisions = Map.groupBy(events, ({ kv }) => kv!.modRevision).values();
+export function packEvents(events: readonly EncodedEvent[], allowsFragments: boolean): PackedEvents[] {
+  const revisions = Map.groupBy(events, ({ revision }) => revision).values();
   return pack(revisions).flatMap((packed) => {
     if (!allowsFragments || packed.sizeBytes <= EVENTS_BYTES_MAX) return packed;
     const fragments = pack(packed.events.map((event) => [event]));
@@ -28,10 +28,10 @@ export function packEvents(events: readonly Event[], allowsFragments: boolean): 
 }
 
 /** Fills responses with whole groups. */
-function pack(groups: Iterable<readonly Event[]>): PackedEvents[] {
+function pack(groups: Iterable<readonly EncodedEvent[]>): PackedEvents[] {
   const responses: PackedEvents[] = [];
   for (const group of groups) {
-    const sizeBytes = group.reduce((sum, { kv, prevKv }) => sum + sizeOf(kv) + sizeOf(prevKv), 0);
+    const sizeBytes = group.reduce((sum, { bytes }) => sum + EVENT_OVERHEAD_BYTES + bytes.length, 0);
     let last = responses.at(-1);
     if (last === undefined || last.sizeBytes + sizeBytes > EVENTS_BYTES_MAX) {
       responses.push(last = { events: [], sizeBytes: 0, fragment: false });
@@ -40,8 +40,4 @@ function pack(groups: Iterable<readonly Event[]>): PackedEvents[] {
     last.sizeBytes += sizeBytes;
   }
   return responses;
-}
-
-function sizeOf(kv: KeyValue | undefined): number {
-  return kv === undefined ? 0 : PAIR_OVERHEAD_BYTES + kv.key.length + kv.value.length;
 }

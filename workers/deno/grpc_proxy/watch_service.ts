@@ -3,9 +3,9 @@
 // still needs. Only clients with the same token share a watch, so that no client gets events without
 // permission.
 
-import type { MessageInitShape } from "@bufbuild/protobuf";
+import { create, type MessageInitShape, toBinary } from "@bufbuild/protobuf";
 import { ETCD_ERRORS, type GrpcCode, otherError } from "#core/base/etcd_error.ts";
-import { toHex } from "#core/base/bytes.ts";
+import { concatBytes, toHex } from "#core/base/bytes.ts";
 import { type Event, Event_EventType as EventType } from "#core/member/wire/gen/kv_pb.ts";
 import {
   type ResponseHeader,
@@ -14,7 +14,7 @@ import {
   WatchCreateRequest_FilterType as FilterType,
   type WatchRequest,
   type WatchResponse,
-  type WatchResponseSchema,
+  WatchResponseSchema,
 } from "#core/member/wire/gen/rpc_pb.ts";
 import { call, type CallHandler, type CallReply, pathOf } from "#core/member/wire/rpc.ts";
 import type { GrpcChannel } from "../client/grpc_channel.ts";
@@ -22,7 +22,8 @@ import type { StreamMethod } from "../grpc/grpc_stream.ts";
 import { forwardedHeaders, type Metadata } from "./forwarded_headers.ts";
 import type { Namespace } from "./namespace.ts";
 import { SharedWatch, type WatchListener, WHOLE_STREAM } from "./shared_watch.ts";
-import { packEvents } from "./watch_packing.ts";
+import { EventEncoder } from "./watch_encoding.ts";
+import { type PackedEvents, packEvents } from "./watch_packing.ts";
 
 /**
  * The limit of unacknowledged bytes per client. Above it, the upstream watch pauses or, if other clients
@@ -35,12 +36,14 @@ const PATH = pathOf(Watch.method.watch);
 export class WatchService {
   readonly #channel: GrpcChannel;
   readonly namespace: Namespace;
+  readonly encoder: EventEncoder;
   /** By token and keys. */
   readonly #shared = new Map<string, Set<SharedWatch>>();
 
   constructor(channel: GrpcChannel, namespace: Namespace) {
     this.#channel = channel;
     this.namespace = namespace;
+    this.encoder = new EventEncoder(namespace);
   }
 
   /** The method for the gRPC server, with its path. */
@@ -144,12 +147,22 @@ class WatchClient implements CallHandler<WatchRequest> {
     for (const watch of this.#watches.values()) watch.shared?.resume();
   }
 
-  /** @param watch the watch that the events belong to, if there are any. */
-  send(response: WatchFields, bytes = 0, watch: ClientWatch | null = null): void {
-    this.#unacked.push(bytes);
-    this.#unackedBytes += bytes;
+  send(response: WatchFields): void {
+    this.#unacked.push(0);
     this.#reply.send(response);
-    if (watch === null || this.#unackedBytes <= UNACKED_BYTES_MAX || watch.shared!.hold()) return;
+  }
+
+  sendEvents(
+    watch: ClientWatch,
+    header: ResponseHeader,
+    { events, sizeBytes, fragment }: PackedEvents,
+  ): void {
+    const fields = { header: { ...header, revision: events.at(-1)!.revision }, watchId: watch.id, fragment };
+    const head = toBinary(WatchResponseSchema, create(WatchResponseSchema, fields));
+    this.#unacked.push(sizeBytes);
+    this.#unackedBytes += sizeBytes;
+    this.#reply.sendEncoded(() => concatBytes([head, ...events.map(({ bytes }) => bytes)]));
+    if (this.#unackedBytes <= UNACKED_BYTES_MAX || watch.shared!.hold()) return;
     // etcd's clients resume their watches where they were, and then have a watch of their own.
     this.end("unavailable", "etcdserver: the watcher reads too slowly");
   }
@@ -177,7 +190,7 @@ class WatchClient implements CallHandler<WatchRequest> {
     this.#isCreating = true;
     let id = request.watchId;
     while (this.#watches.has(id)) id += 1n;
-    const watch = new ClientWatch(this, { id, request, namespace: this.#service.namespace });
+    const watch = new ClientWatch(this, { id, request, encoder: this.#service.encoder });
     this.#watches.set(id, watch);
     this.join(watch, request);
   }
@@ -214,7 +227,7 @@ class WatchClient implements CallHandler<WatchRequest> {
 interface ClientWatchOptions {
   readonly id: bigint;
   readonly request: WatchCreateRequest;
-  readonly namespace: Namespace;
+  readonly encoder: EventEncoder;
 }
 
 class ClientWatch implements WatchListener {
@@ -225,16 +238,16 @@ class ClientWatch implements WatchListener {
   header: ResponseHeader | null = null;
   readonly #client: WatchClient;
   readonly #request: WatchCreateRequest;
-  readonly #namespace: Namespace;
+  readonly #encoder: EventEncoder;
   /** Events before this revision are left out. */
   #from = 0n;
 
-  constructor(client: WatchClient, { id, request, namespace }: ClientWatchOptions) {
+  constructor(client: WatchClient, { id, request, encoder }: ClientWatchOptions) {
     this.id = id;
     this.startRevision = request.startRevision > 0n ? request.startRevision : 0n;
     this.#client = client;
     this.#request = request;
-    this.#namespace = namespace;
+    this.#encoder = encoder;
   }
 
   leave(): void {
@@ -261,16 +274,9 @@ class ClientWatch implements WatchListener {
       !filters.includes(type === EventType.PUT ? FilterType.NOPUT : FilterType.NODELETE)
     );
     if (wanted.length === 0) return;
-    const visible = wanted.map((event) =>
-      this.#namespace.leaveEvent(event, { withPrevKv: this.#request.prevKv })
-    );
-    for (const { events, sizeBytes, fragment } of packEvents(visible, this.#request.fragment)) {
-      const revision = events.at(-1)!.kv!.modRevision;
-      this.#client.send(
-        { header: { ...header, revision }, watchId: this.id, events, fragment },
-        sizeBytes,
-        this,
-      );
+    const encoded = wanted.map((event) => this.#encoder.encode(event, { withPrevKv: this.#request.prevKv }));
+    for (const packed of packEvents(encoded, this.#request.fragment)) {
+      this.#client.sendEvents(this, header, packed);
     }
   }
 
