@@ -88,10 +88,19 @@ function* mergeInSteps<T>(
   compare: (a: T, b: T) => number,
 ): Steps<T[]> {
   const merged: T[] = [];
-  for (let a = 0, b = 0; a < first.length || b < second.length;) {
-    const takesFirst = b === second.length || (a < first.length && compare(first[a]!, second[b]!) <= 0);
-    merged.push(takesFirst ? first[a++]! : second[b++]!);
-    if (merged.length % SORT_STEP_COUNT === 0) yield;
+  let a = 0, b = 0;
+  // Engines optimize a loop far better outside a generator.
+  const mergeUpTo = (count: number) => {
+    while (merged.length < count) {
+      const takesFirst = b === second.length || (a < first.length && compare(first[a]!, second[b]!) <= 0);
+      merged.push(takesFirst ? first[a++]! : second[b++]!);
+    }
+  };
+  const totalCount = first.length + second.length;
+  for (let count = SORT_STEP_COUNT; count <= totalCount; count += SORT_STEP_COUNT) {
+    mergeUpTo(count);
+    yield;
   }
+  mergeUpTo(totalCount);
   return merged;
 }

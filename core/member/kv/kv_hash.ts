@@ -7,6 +7,7 @@ import type { Revision } from "../../base/ids.ts";
 import { Pace, type Steps } from "../../base/steps.ts";
 import { AFTER_ALL_KEYS } from "./key_text.ts";
 import type { KvRecord } from "./record.ts";
+import type { ChangeNumber } from "./record_page.ts";
 import { NEVER_COMPACTED, REVISION_BYTES, writeRevision } from "./revision.ts";
 import type { RevisionLog } from "./revision_log.ts";
 import type { KvTables } from "./tables.ts";
@@ -85,6 +86,11 @@ function* hashKept({ index, log, compactRevision }: KvTables, hashRevision: Revi
   yield* index.walk({ from: "", end: AFTER_ALL_KEYS }, new Pace(STEP_KEYS), (_, newest) => {
     return hasKeys = log.versionBefore(newest, end) !== 0;
   });
+  const superseded = new Set<ChangeNumber>(), pace = new Pace(STEP_KEYS);
+  for (const number of log.supersededFrom(0, end, log.endOf(compactRevision))) {
+    superseded.add(number);
+    if (pace.spend(1)) yield* pace.rest();
+  }
   let hash = HASH_OF_NOTHING, stepBytes = 0;
   for (const [number, record] of log.records()) {
     if (number >= end) break;
@@ -96,7 +102,7 @@ function* hashKept({ index, log, compactRevision }: KvTables, hashRevision: Revi
     // Not every release keeps these deletions, and all have the same hash.
     if (record.isDeletion && record.modRevision === compactRevision) continue;
     const isOld = record.modRevision <= compactRevision && hasKeys;
-    if (isOld && log.versionBefore(index.newest(record.key), end) !== number) continue;
+    if (isOld && (record.isDeletion || superseded.has(number))) continue;
     hash = hashOn(hash, record);
   }
   return hash;

@@ -1,17 +1,15 @@
 // Answers range requests (etcdserver/apply.go: Range; mvcc/kvstore_txn.go: rangeKeys). Clients can observe
 // the order of these steps: count, cut to the limit, filter, sort, cut again.
 
-import { unreachable } from "../../base/assert.ts";
-import { compareBytes } from "../../base/bytes.ts";
 import { ETCD_ERRORS, type EtcdError } from "../../base/etcd_error.ts";
 import type { Revision } from "../../base/ids.ts";
-import { type Pace, sortInSteps, type Steps } from "../../base/steps.ts";
+import type { Pace, Steps } from "../../base/steps.ts";
 import { keySpanOf, keyTextOf } from "./key_text.ts";
 import { pairsOf, rangeResponse } from "./stored_pairs.ts";
+import { sortPairs } from "./range_order.ts";
 import type { KvRecord } from "./record.ts";
 import type { ChangeNumber } from "./record_page.ts";
-import type { RangeRequest, RangeResponse, SortTarget } from "./requests.ts";
-import type { RevisionLog } from "./revision_log.ts";
+import type { RangeRequest, RangeResponse } from "./requests.ts";
 import type { KvTables } from "./tables.ts";
 
 /** Keys that one step of a read looks at: a few milliseconds. */
@@ -39,7 +37,7 @@ export function* readRange(
   if (revision < tables.compactRevision) return ETCD_ERRORS.compacted;
 
   const { found, count } = yield* fetch(tables, request, { end: tables.log.endOf(revision), pace });
-  const sorted = isSorted(request) ? found : yield* sort(tables.log, request, { found, pace });
+  const sorted = isSorted(request) ? found : yield* sortPairs(tables.log, request, { found, pace });
   const more = request.limit > 0 && sorted.length > request.limit;
   const numbers = more ? sorted.slice(0, request.limit) : sorted;
   const pairs = yield* pairsOf(tables.log, numbers, { keysOnly: request.keysOnly, pace });
@@ -85,47 +83,4 @@ function isWithinBounds(request: RangeRequest, kv: KvRecord): boolean {
 /** Pairs are found in ascending key order. */
 function isSorted({ sortOrder, sortTarget }: RangeRequest): boolean {
   return sortOrder !== "descend" && sortTarget === "key";
-}
-
-/**
- * Equal pairs keep their order, also when sorting descending. etcd leaves it to its sort routine, which does
- * the same for up to a dozen pairs.
- */
-function* sort(
-  log: RevisionLog,
-  { sortOrder, sortTarget }: RangeRequest,
-  { found, pace }: { readonly found: ChangeNumber[]; readonly pace: Pace },
-): Steps<ChangeNumber[]> {
-  if (sortTarget === "key") return found.reverse();
-  const ascending = comparisonBy(sortTarget);
-  const records: NumberedRecord[] = [];
-  for (const number of found) {
-    records.push({ number, record: log.record(number) });
-    if (pace.spend(1)) yield* pace.rest();
-  }
-  const sorted = yield* sortInSteps<NumberedRecord>(
-    records,
-    (a, b) => sortOrder === "descend" ? ascending(b.record, a.record) : ascending(a.record, b.record),
-  );
-  return sorted.map(({ number }) => number);
-}
-
-interface NumberedRecord {
-  readonly number: ChangeNumber;
-  readonly record: KvRecord;
-}
-
-function comparisonBy(target: Exclude<SortTarget, "key">): (a: KvRecord, b: KvRecord) => number {
-  switch (target) {
-    case "version":
-      return (a, b) => a.version - b.version;
-    case "create":
-      return (a, b) => a.createRevision - b.createRevision;
-    case "mod":
-      return (a, b) => a.modRevision - b.modRevision;
-    case "value":
-      return (a, b) => compareBytes(a.value, b.value);
-    default:
-      return unreachable(target);
-  }
 }

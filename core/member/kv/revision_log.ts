@@ -307,12 +307,12 @@ export class RevisionLog {
     return numbers.reverse();
   }
 
-  /** The earlier puts that the changes from `from` up to `end` have overwritten or deleted. */
-  *supersededFrom(from: ChangeNumber, end: ChangeNumber = Infinity): Generator<ChangeNumber> {
+  /** The puts before `before` that the changes from `from` up to `end` have overwritten or deleted. */
+  *supersededFrom(from: ChangeNumber, end: ChangeNumber = Infinity, before = from): Generator<ChangeNumber> {
     for (const { page, firstSlot, endSlot } of this.#slotsBetween(from, end)) {
       for (let slot = firstSlot; slot < endSlot; slot++) {
         const { older } = page.linksAt(slot);
-        if (older > 0 && older < from) yield older;
+        if (older > 0 && older < before) yield older;
       }
     }
   }

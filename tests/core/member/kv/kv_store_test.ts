@@ -1,6 +1,8 @@
 // The rules of etcd 3.4's key-value service, one by one.
 
 import assert from "node:assert/strict";
+import { Buffer } from "node:buffer";
+import { Prng } from "#core/base/prng.ts";
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { deleteRangeRequest, KvStore, prefixEnd, putRequest, rangeRequest } from "#core/member/kv/mod.ts";
 import {
@@ -280,4 +282,23 @@ Deno.test("changes are returned by revision from any point that is not compacted
   applyAll(store, compact(3));
   assert.deepEqual(since(3), ["put b=1 @3", "put a=2 @4", "delete a @5", "delete b @5"]);
   assert.throws(() => [...store.changesSince(2)], /compacted up to 3/);
+});
+
+Deno.test("a range that is sorted by value has the order of a plain stable sort, whatever the values share", () => {
+  const prng = new Prng(1);
+  for (const [count, common] of [[40, ""], [40, "same"], [9_000, "{"]] as const) {
+    const store = new KvStore();
+    // The parts make values differ within the rank, within the head, and only after it.
+    const part = () => prng.pick(["", "\0", "a", "é", "b".repeat(6), "c".repeat(300)]);
+    for (let at = 0; at < count; at++) store.apply(put(`k${at}`, common + part() + part() + part()));
+    const byKey = range(store, "k", "l").kvs;
+
+    for (const [sortOrder, sign] of [["ascend", 1], ["descend", -1]] as const) {
+      const { kvs } = range(store, "k", "l", { sortTarget: "value", sortOrder });
+
+      const expected = byKey.toSorted((a, b) => sign * Buffer.compare(a.value, b.value));
+      const wrongAt = kvs.findIndex((kv, at) => kv.modRevision !== expected[at].modRevision);
+      assert.deepEqual([kvs.length, wrongAt], [count, -1], `${count} values, ${sortOrder}`);
+    }
+  }
 });
