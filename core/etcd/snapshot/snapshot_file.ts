@@ -21,13 +21,25 @@ const HASH_BYTES = 32;
 const SECTOR_BYTES = 512;
 /** Size of the messages in which etcd sends a snapshot. (snapshotSendBufferSize) */
 const CHUNK_BYTES = 32 * 1024;
+/** node:crypto refuses 2 GiB in one call. */
+const HASHED_BYTES_MAX = 2 ** 30;
+
+/** Begins a hash. A host passes its native one, if it has any. */
+export type NewSha256 = () => { update(bytes: Uint8Array): unknown; digest(): Uint8Array };
+const PORTABLE_SHA256: NewSha256 = () => sha256.create();
 
 /**
  * A snapshot of the present state. It is planned in steps and then sent or written in chunks, while the
  * member continues. All chunks but the last two have 32 KiB. The last one is the hash alone, as in etcd.
  */
-export function planSnapshotFile(machine: StateMachine, hashOf?: PasswordHasher): Steps<ByteSource> {
-  return withHash(planBackend(machine, hashOf));
+export function planSnapshotFile(
+  machine: StateMachine,
+  { hashOf, newSha256 = PORTABLE_SHA256 }: {
+    readonly hashOf?: PasswordHasher;
+    readonly newSha256?: NewSha256;
+  } = {},
+): Steps<ByteSource> {
+  return withHash(planBackend(machine, hashOf), newSha256);
 }
 
 /** The same snapshot in memory. */
@@ -35,12 +47,12 @@ export function encodeSnapshotFile(machine: StateMachine): Uint8Array<ArrayBuffe
   return concatBytes([...runToEnd(planSnapshotFile(machine)).chunks()]);
 }
 
-function* withHash(steps: Steps<ByteSource>): Steps<ByteSource> {
+function* withHash(steps: Steps<ByteSource>, newSha256: NewSha256): Steps<ByteSource> {
   const database = yield* steps;
   return {
     sizeBytes: database.sizeBytes + HASH_BYTES,
     *chunks() {
-      const hash = sha256.create();
+      const hash = newSha256();
       for (const chunk of inEqualPieces(database.sizeBytes, CHUNK_BYTES, database.chunks())) {
         hash.update(chunk);
         yield chunk;
@@ -55,6 +67,7 @@ export interface SnapshotReadOptions {
    * Accept a file with a missing or wrong hash. A database that was copied from a data directory has none.
    */
   readonly skipHashCheck: boolean;
+  readonly newSha256?: NewSha256;
 }
 
 /**
@@ -66,11 +79,15 @@ export type SnapshotHash =
   | { readonly kind: "matches" | "differs"; readonly expected: string; readonly actual: string };
 
 /** Compares the hash at the end of a snapshot file with the database before it. */
-export function hashOfSnapshot(bytes: Uint8Array): SnapshotHash {
+export function hashOfSnapshot(bytes: Uint8Array, newSha256 = PORTABLE_SHA256): SnapshotHash {
   const database = databaseOf(bytes);
   if (database.length === bytes.length) return { kind: "missing" };
   const expected = bytes.subarray(database.length);
-  const actual = sha256(database);
+  const hash = newSha256();
+  for (let at = 0; at < database.length; at += HASHED_BYTES_MAX) {
+    hash.update(database.subarray(at, at + HASHED_BYTES_MAX));
+  }
+  const actual = hash.digest();
   const kind = equalBytes(expected, actual) ? "matches" : "differs";
   return { kind, expected: toHex(expected), actual: toHex(actual) };
 }
@@ -89,7 +106,7 @@ export function readSnapshotFile(
   // A file that is not a complete database gets that error, and not one about its hash.
   const file = BboltFile.open(database);
   if (isInvalidFile(file)) return file;
-  const hash = options.skipHashCheck ? null : hashOfSnapshot(bytes);
+  const hash = options.skipHashCheck ? null : hashOfSnapshot(bytes, options.newSha256);
   if (hash?.kind === "missing") {
     return invalidFile(
       FILE_REASONS.noHash(),

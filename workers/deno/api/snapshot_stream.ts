@@ -7,6 +7,7 @@ import { isEtcdError, otherError } from "#core/base/etcd_error.ts";
 import type { EtcdCall, MemberCall } from "#core/etcd/api/stream_services.ts";
 import type { StateMachine } from "#core/member/replication/state_machine.ts";
 import { afterIo } from "../turns.ts";
+import { nativeSha256 } from "../process/sha256.ts";
 import { storedHash } from "../credentials/stored_password.ts";
 import { Maintenance, type SnapshotResponse } from "#core/member/wire/gen/rpc_pb.ts";
 import { call, type CallReply } from "#core/member/wire/rpc.ts";
@@ -23,7 +24,7 @@ export function snapshotCall(machine: () => StateMachine): EtcdCall {
     let unackedCount = 0, onAck = () => {};
 
     async function send(): Promise<void> {
-      const plan = planSnapshotFile(machine(), storedHash);
+      const plan = planSnapshotFile(machine(), { hashOf: storedHash, newSha256: nativeSha256 });
       let planned = plan.next();
       for (; !planned.done; planned = plan.next()) {
         await new Promise<void>(afterIo);
