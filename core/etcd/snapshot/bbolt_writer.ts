@@ -10,7 +10,8 @@
 
 import type { Steps } from "../../base/steps.ts";
 import { assert } from "../../base/assert.ts";
-import { compareBytes, concatBytes, EMPTY_BYTES, utf8 } from "../../base/bytes.ts";
+import { SharedBuffer } from "../../base/shared_buffer.ts";
+import { compareBytes, concatBytes, copyInto, EMPTY_BYTES, utf8 } from "../../base/bytes.ts";
 import {
   BRANCH_PAGE,
   BUCKET_ELEMENT,
@@ -38,6 +39,7 @@ const INLINE_BYTES_MAX = PAGE_BYTES / 4;
 const KEY_BYTES_MAX = 32_768;
 
 const PAIRS_PER_STEP = 500;
+const PAGES = new SharedBuffer();
 
 /** A pair with a known length. Its bytes are created only when they are written. */
 export interface Pair {
@@ -236,7 +238,7 @@ function* treePages(tree: Tree, pairs: Iterable<Pair>, flags: number): Generator
 function leafPage(pairs: readonly Pair[], page: number, sizeBytes: number, flags: number): Uint8Array {
   const pageCount = pagesFor(sizeBytes);
   const bytes = newPage({ id: page, flags: LEAF_PAGE, count: pairs.length, pageCount }, sizeBytes);
-  const view = new DataView(bytes.buffer);
+  const view = viewOf(bytes);
   let at = PAGE_HEADER_BYTES + pairs.length * ELEMENT_BYTES;
   let lastKey: Uint8Array | null = null;
   pairs.forEach((pair, i) => {
@@ -249,9 +251,7 @@ function leafPage(pairs: readonly Pair[], page: number, sizeBytes: number, flags
     view.setUint32(element + 4, at - element, true);
     view.setUint32(element + 8, key.length, true);
     view.setUint32(element + 12, value.length, true);
-    bytes.set(key, at);
-    bytes.set(value, at + key.length);
-    at += key.length + value.length;
+    at = copyInto(bytes, copyInto(bytes, at, key), value);
   });
   return bytes;
 }
@@ -259,7 +259,7 @@ function leafPage(pairs: readonly Pair[], page: number, sizeBytes: number, flags
 function branchPage({ page, children }: Branch): Uint8Array {
   const pageCount = pagesFor(branchBytes(children));
   const bytes = newPage({ id: page, flags: BRANCH_PAGE, count: children.length, pageCount });
-  const view = new DataView(bytes.buffer);
+  const view = viewOf(bytes);
   let at = PAGE_HEADER_BYTES + children.length * ELEMENT_BYTES;
   children.forEach(({ firstKey, page }, i) => {
     const element = PAGE_HEADER_BYTES + i * ELEMENT_BYTES;
@@ -283,13 +283,17 @@ interface PageHeader {
 }
 
 function newPage(header: PageHeader, sizeBytes: number = header.pageCount * PAGE_BYTES): Uint8Array {
-  const bytes = new Uint8Array(sizeBytes);
-  const view = new DataView(bytes.buffer);
+  const bytes = PAGES.room(sizeBytes);
+  const view = viewOf(bytes);
   view.setBigUint64(0, BigInt(header.id), true);
   view.setUint16(8, header.flags, true);
   view.setUint16(10, header.count, true);
   view.setUint32(12, header.pageCount - 1, true);
   return bytes;
+}
+
+function viewOf(bytes: Uint8Array): DataView {
+  return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 }
 
 function bucketHeader(rootPage: number): Uint8Array {
@@ -303,7 +307,7 @@ function metaPage(
 ): Uint8Array {
   const bytes = newPage({ id: transaction % 2, flags: META_PAGE, count: 0, pageCount: 1 });
   const meta = bytes.subarray(PAGE_HEADER_BYTES);
-  const view = new DataView(bytes.buffer, PAGE_HEADER_BYTES);
+  const view = viewOf(meta);
   view.setUint32(0, MAGIC, true);
   view.setUint32(4, FORMAT_VERSION, true);
   view.setUint32(8, PAGE_BYTES, true);

@@ -2,6 +2,7 @@
 // state is written like a snapshot from a leader, so that the member starts from it without special rules.
 
 import type { AuthStore } from "../../member/auth/auth_store.ts";
+import { joinedCrc32c, rememberedCrc32c } from "../../base/crc32c.ts";
 import type { DiskOp } from "../../base/disk.ts";
 import type { ClusterId, MemberId } from "../../base/ids.ts";
 import type { KvStore } from "../../member/kv/kv_store.ts";
@@ -65,7 +66,13 @@ export function restoredDisk({ kv, auth }: RestoredState, target: RestoreTarget)
 /** A snapshot of the machine, with the configuration that follows from its member list. */
 export function snapshotOf(machine: StateMachine, term: number): Snapshot {
   const confState = confStateOf(machine.members.list());
-  return { meta: { index: machine.applied, term, confState }, data: machine.encode() };
+  const data = machine.encode();
+  // Encoding has checksummed the store's pages already.
+  let dataCheck = 0;
+  for (const part of machine.encodedParts()) {
+    dataCheck = joinedCrc32c(dataCheck, rememberedCrc32c(part), part.length);
+  }
+  return { meta: { index: machine.applied, term, confState }, data, dataCheck };
 }
 
 export function confStateOf(members: readonly MemberInfo[]): ConfState {

@@ -99,6 +99,10 @@ export class KvRecord {
     return keyTextOf(this.bytes.subarray(this.#keyStart, this.#keyEnd));
   }
 
+  get keyBytes(): number {
+    return this.#keyEnd - this.#keyStart;
+  }
+
   get value(): Uint8Array {
     return this.valueBytes === 0 ? EMPTY_BYTES : this.bytes.subarray(this.#valueStart, this.#valueEnd);
   }

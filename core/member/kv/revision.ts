@@ -3,6 +3,7 @@
 
 import { assert } from "../../base/assert.ts";
 import { writeUint64 } from "../../base/big_endian.ts";
+import { newBytes } from "../../base/bytes.ts";
 import type { Revision } from "../../base/ids.ts";
 
 /** The store's revision before the first write. */
@@ -26,7 +27,7 @@ export interface RevisionPlace {
  * (mvcc/revision.go, mvcc/kvstore.go)
  */
 export function revisionBytes(change: RevisionPlace): Uint8Array {
-  const bytes = new Uint8Array(REVISION_BYTES + (change.isDeletion ? 1 : 0));
+  const bytes = newBytes(REVISION_BYTES + (change.isDeletion ? 1 : 0));
   writeRevision(bytes, change);
   return bytes;
 }

@@ -37,7 +37,7 @@ export class TablesBuilder {
 
   /**
    * @param compactRevision where deletions may have outlived what they deleted.
-   * @param unsorted for recovery: the keys stay in it, see `KeyIndex.unsorted`.
+   * @param unsorted for recovery and for etcd's databases: the keys stay in it, see `KeyIndex.unsorted`.
    */
   constructor(compactRevision: Revision, unsorted: UnsortedKeys | null = null) {
     this.#newest = unsorted ?? new Map();
@@ -62,7 +62,7 @@ export class TablesBuilder {
     }
     const log = this.#log;
     const number = isBorrowed ? log.borrowRecord(record, older) : log.addRecord(record, older);
-    if (older === 0) this.#keys.push(key);
+    if (older === 0 && this.#newest instanceof Map) this.#keys.push(key);
     this.#newest.set(key, number);
     if (lease !== "") this.#leased.set(key, lease);
     else if (this.#leased.size > 0) this.#leased.delete(key);

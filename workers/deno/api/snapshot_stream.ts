@@ -14,6 +14,8 @@ import { call, type CallReply } from "#core/member/wire/rpc.ts";
 
 /** Sending pauses at this many unacknowledged messages (512 KiB). */
 const UNACKED_COUNT_MAX = 16;
+/** Messages that share a write to the socket, and take about a millisecond. */
+const TURN_COUNT = 8;
 
 type Piece = Pick<SnapshotResponse, "blob" | "remainingBytes">;
 
@@ -30,9 +32,9 @@ export function snapshotCall(machine: () => StateMachine): EtcdCall {
         await new Promise<void>(afterIo);
         if (isOver) return;
       }
-      let remainingBytes = planned.value.sizeBytes;
+      let remainingBytes = planned.value.sizeBytes, sentCount = 0;
       for (const blob of planned.value.chunks()) {
-        await new Promise<void>(afterIo);
+        if (sentCount++ % TURN_COUNT === 0) await new Promise<void>(afterIo);
         if (unackedCount >= UNACKED_COUNT_MAX) await new Promise<void>((resolve) => onAck = resolve);
         if (isOver) return;
         remainingBytes -= blob.length;
