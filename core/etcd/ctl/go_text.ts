@@ -1,22 +1,36 @@
 // Go's text formats, as far as etcdctl's output needs them: quoted strings, durations, sizes, JSON, integers.
 
 import { base64Encode } from "@bufbuild/protobuf/wire";
-import { bytesOfWord, wordOfBytes } from "./words.ts";
+import { fromUtf8, utf8 } from "../../base/bytes.ts";
+import { isSurrogate, rawByteOf, wordOfBytes } from "./words.ts";
+
+const HEX_ESCAPES = Array.from({ length: 256 }, (_, byte) => `\\x${byte.toString(16).padStart(2, "0")}`);
+/** What `quoted` writes for a byte that it escapes. */
+const ESCAPES = Object.assign([...HEX_ESCAPES], { 9: "\\t", 10: "\\n", 13: "\\r", 34: '\\"', 92: "\\\\" });
 
 /** A quoted string with Go's escapes. (fmt %q) */
 export function quoted(text: string): string {
-  let out = '"';
-  for (const character of text) {
-    const code = character.codePointAt(0)!;
-    if (character === '"' || character === "\\") out += `\\${character}`;
-    else if (character === "\n") out += "\\n";
-    else if (character === "\t") out += "\\t";
-    else if (character === "\r") out += "\\r";
-    else if (code < 0x20 || code === 0x7f || /\p{Cs}/u.test(character)) {
-      out += hexEscaped(bytesOfWord(character));
-    } else out += character;
+  const pieces = ['"'];
+  let plainFrom = 0;
+  for (let at = 0; at < text.length; at++) {
+    const code = text.codePointAt(at)!;
+    if (code > 0xffff) at += 1;
+    const escape = escapeOf(code);
+    if (escape === null) continue;
+    if (plainFrom < at) pieces.push(text.slice(plainFrom, at));
+    pieces.push(escape);
+    plainFrom = at + 1;
   }
-  return `${out}"`;
+  pieces.push(text.slice(plainFrom), '"');
+  return pieces.join("");
+}
+
+/** Null for a character that stands for itself. */
+function escapeOf(code: number): string | null {
+  if (code < 0x20 || code === 0x22 || code === 0x5c || code === 0x7f) return ESCAPES[code]!;
+  if (!isSurrogate(code)) return null;
+  const byte = rawByteOf(code);
+  return byte === null ? hexEscaped(utf8("\ufffd")) : HEX_ESCAPES[byte]!;
 }
 
 /** @param ms zero or more. (time.Duration's String) */
@@ -54,7 +68,12 @@ function halfToEven(value: number): number {
 
 /** Every byte as "\xNN", for --hex. */
 export function hexEscaped(bytes: Uint8Array): string {
-  return [...bytes].map((byte) => `\\x${byte.toString(16).padStart(2, "0")}`).join("");
+  const text = new Uint8Array(4 * bytes.length);
+  for (let at = 0; at < bytes.length; at++) {
+    const escape = HEX_ESCAPES[bytes[at]!]!;
+    for (let unit = 0; unit < 4; unit++) text[4 * at + unit] = escape.charCodeAt(unit);
+  }
+  return fromUtf8(text);
 }
 
 /** Bytes as a word to print. */
@@ -97,17 +116,27 @@ export type GoJson =
 export function goJson(value: GoJson): string {
   if (value === null || typeof value === "boolean" || typeof value === "number") return String(value);
   if (typeof value === "bigint") return value.toString();
-  if (typeof value === "string") {
-    return JSON.stringify(value).replace(
-      /[<>&\u2028\u2029]/g,
-      (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
-    );
-  }
+  if (typeof value === "string") return jsonString(value);
   if (value instanceof Uint8Array) return `"${base64Encode(value)}"`;
   if (Array.isArray(value)) return `[${(value as readonly GoJson[]).map(goJson).join(",")}]`;
-  const fields = Object.entries(value as { readonly [name: string]: GoJson | undefined })
-    .flatMap(([name, field]) => (field === undefined ? [] : [`${goJson(name)}:${goJson(field)}`]));
+  const object = value as { readonly [name: string]: GoJson | undefined };
+  const fields: string[] = [];
+  for (const name in object) {
+    const field = object[name];
+    if (field !== undefined) fields.push(`${jsonString(name)}:${goJson(field)}`);
+  }
   return `{${fields.join(",")}}`;
+}
+
+/** Such as a field's name. */
+const PLAIN_WORD = /^\w*$/;
+
+function jsonString(text: string): string {
+  if (PLAIN_WORD.test(text)) return `"${text}"`;
+  return JSON.stringify(text).replace(
+    /[<>&\u2028\u2029]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
 }
 
 /** For a field that Go leaves out when it has its zero value. (json:",omitempty") */

@@ -5,7 +5,7 @@
 
 import type { ClientRequest, ClientResponse, WatchCreate } from "../../member/io.ts";
 import type { CommandSpec } from "./flag_words.ts";
-import { withoutRawBytes } from "./words.ts";
+import { hasRawBytes, withoutRawBytes } from "./words.ts";
 
 /** One action of a command. The generator is resumed with the type in brackets. */
 export type CtlStep =
@@ -124,8 +124,19 @@ export class CtlFailure extends Error {
 }
 
 export function* print(exact: string): CtlRun<void> {
-  const text = withoutRawBytes(exact);
-  yield { kind: "print", stream: "out", text, ...(text !== exact && { exact }) };
+  if (!hasRawBytes(exact)) {
+    yield { kind: "print", stream: "out", text: exact };
+    return;
+  }
+  yield {
+    kind: "print",
+    stream: "out",
+    exact,
+    // A host that writes bytes never reads this.
+    get text() {
+      return withoutRawBytes(exact);
+    },
+  };
 }
 
 export function* printError(text: string): CtlRun<void> {

@@ -6,8 +6,12 @@ import { equalBytes, fromUtf8, utf8 } from "../../base/bytes.ts";
 /**
  * A raw byte such as $'\xff' is represented in a word as a lone surrogate, which typed text never contains.
  */
-const RAW_BYTE = /([\udc80-\udcff])/u;
+const RAW_BYTE = /[\udc80-\udcff]/u;
 const RAW_BYTE_FROM = 0xdc00;
+/** The first bytes of UTF-8 characters, by the characters' lengths. */
+const LEADING_BITS = [0, 0, 0xc0, 0xe0, 0xf0];
+/** A function takes only so many arguments. */
+const PIECE_UNITS_MAX = 8_192;
 /** Characters that mean themselves, within quotes or not. */
 const PLAIN = /[^\\'"$# \t]+/y;
 /** As `shellWord` writes it. */
@@ -15,30 +19,63 @@ const PRINTF = /^"\$\(printf '([^'%]*)'\)"/;
 
 /** The bytes that a command receives for a word. */
 export function bytesOfWord(word: string): Uint8Array {
-  if (!RAW_BYTE.test(word)) return utf8(word);
-  // The encoder writes U+FFFD, three bytes, for each raw byte.
-  const bytes = utf8(word);
-  let from = 0, to = 0;
-  for (const character of word) {
-    const code = character.codePointAt(0)!, end = from + utf8Length(code);
-    if (code >= RAW_BYTE_FROM + 0x80 && code <= RAW_BYTE_FROM + 0xff) bytes[to++] = code - RAW_BYTE_FROM;
-    else while (from < end) bytes[to++] = bytes[from++]!;
-    from = end;
+  if (!hasRawBytes(word)) return utf8(word);
+  const bytes = new Uint8Array(3 * word.length);
+  let to = 0;
+  for (let at = 0; at < word.length; at++) {
+    const code = word.codePointAt(at)!;
+    const byte = code < 0x80 ? code : rawByteOf(code);
+    if (byte !== null) bytes[to++] = byte;
+    else to = writeUtf8(bytes, to, isSurrogate(code) ? 0xfffd : code);
+    if (code > 0xffff) at += 1;
   }
   return bytes.slice(0, to);
 }
 
+/** The byte that a code point of a word represents; null for any other. */
+export function rawByteOf(code: number): number | null {
+  const byte = code - RAW_BYTE_FROM;
+  return byte >= 0x80 && byte <= 0xff ? byte : null;
+}
+
+/** @returns the index after the character. */
+function writeUtf8(bytes: Uint8Array, start: number, code: number): number {
+  const length = utf8Length(code);
+  let rest = code;
+  for (let more = length - 1; more > 0; more--) {
+    bytes[start + more] = 0x80 | rest & 0x3f;
+    rest >>= 6;
+  }
+  bytes[start] = LEADING_BITS[length]! | rest;
+  return start + length;
+}
+
 /** The inverse of `bytesOfWord`. */
 export function wordOfBytes(bytes: Uint8Array): string {
-  const text = fromUtf8(bytes);
-  if (!text.includes("\ufffd")) return text;
+  if (isUtf8(bytes)) return fromUtf8(bytes);
+  // A string that grows by single characters keeps an object for each, so this one grows by pieces.
   let word = "";
   for (let at = 0; at < bytes.length;) {
-    const code = codePointAt(bytes, at);
-    word += String.fromCodePoint(code ?? RAW_BYTE_FROM + bytes[at]!);
-    at += code === null ? 1 : utf8Length(code);
+    const units: number[] = [];
+    while (at < bytes.length && units.length < PIECE_UNITS_MAX) {
+      const code = codePointAt(bytes, at);
+      if (code === null) units.push(RAW_BYTE_FROM + bytes[at]!);
+      else if (code <= 0xffff) units.push(code);
+      else units.push(0xd800 + ((code - 0x10000) >> 10), 0xdc00 + (code & 0x3ff));
+      at += code === null ? 1 : utf8Length(code);
+    }
+    word += String.fromCharCode(...units);
   }
   return word;
+}
+
+function isUtf8(bytes: Uint8Array): boolean {
+  for (let at = 0; at < bytes.length;) {
+    const code = codePointAt(bytes, at);
+    if (code === null) return false;
+    at += utf8Length(code);
+  }
+  return true;
 }
 
 /** Null where the bytes are not UTF-8. (RFC 3629 §3) */
@@ -53,12 +90,20 @@ function codePointAt(bytes: Uint8Array, at: number): number | null {
     if (byte >> 6 !== 0b10) return null;
     code = code << 6 | byte & 0x3f;
   }
-  const isSurrogate = code >= 0xd800 && code <= 0xdfff;
-  return utf8Length(code) === length && code <= 0x10ffff && !isSurrogate ? code : null;
+  return utf8Length(code) === length && code <= 0x10ffff && !isSurrogate(code) ? code : null;
+}
+
+export function isSurrogate(code: number): boolean {
+  return code >= 0xd800 && code <= 0xdfff;
 }
 
 function utf8Length(code: number): number {
   return code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
+}
+
+export function hasRawBytes(word: string): boolean {
+  // A search by code units is many times faster, but also finds the second half of a pair.
+  return /[\udc80-\udcff]/.test(word) && RAW_BYTE.test(word);
 }
 
 export function withoutRawBytes(word: string): string {
