@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { defineConfig, normalizePath } from "vite";
 import { copyAssets, entriesOf } from "../bundle/command_files.ts";
 import { LIGHT_SCHEMAS } from "../bundle/light_schemas.ts";
+import { PURE_CORE } from "../bundle/pure_core.ts";
 import { COMMAND_NAMES, commandNamed } from "../command/commands.js";
 import { bundleName } from "../command/deno_arguments.js";
 
@@ -33,6 +34,7 @@ export default defineConfig({
     license: { fileName: "licenses.md" },
     rolldownOptions: {
       input,
+      treeshake: PURE_CORE,
       output: {
         entryFileNames: "members/[name].js",
         chunkFileNames: "members/shared-[hash].js",

@@ -79,7 +79,7 @@ export class CtlClient {
       const urls = endpoints.map((one) => this.#urlOf(one));
       const other = await this.#otherMemberHint(urls[0]!, false);
       const causes = await Promise.all(
-        urls.map((url) => explainSilence(url, this.settings.tls, other.length > 0)),
+        urls.map((url) => explainSilence(url, this.settings.tls(), other.length > 0)),
       );
       for (const hint of [...causes, ...other]) this.#hint(hint);
       return null;
@@ -133,10 +133,10 @@ export class CtlClient {
 
   /** Empty if the user has chosen the endpoints, or no other member works. The request itself is never moved. */
   async #otherMemberHint(failedUrl: string, isAnswering: boolean): Promise<readonly string[]> {
-    const { isDefaultEndpoint, tls: options, words } = this.settings;
+    const { isDefaultEndpoint, tls, words } = this.settings;
     if (!isDefaultEndpoint) return [];
     const { findWorkingMember } = await import("./working_member.ts");
-    const member = await findWorkingMember(failedUrl, { isAnswering, options });
+    const member = await findWorkingMember(failedUrl, { isAnswering, options: tls() });
     return member === null ? [] : workingMemberHint(member, words);
   }
 
@@ -146,8 +146,9 @@ export class CtlClient {
   }
 
   #channelOf(endpoint: string): GrpcChannel {
+    const url = this.#urlOf(endpoint);
     const channel = this.#channels.get(endpoint) ??
-      channelTo(this.#urlOf(endpoint), this.settings.tls);
+      channelTo(url, url.startsWith("https:") ? this.settings.tls() : {});
     this.#channels.set(endpoint, channel);
     return channel;
   }

@@ -20,7 +20,6 @@ import { WAIT_MS_MAX } from "../../deno/client/responses.ts";
 import { ELECT_COMMAND, LOCK_COMMAND } from "./lock_commands.ts";
 import { ROLE_COMMANDS } from "./role_commands.ts";
 import { readSettings } from "./settings.ts";
-import { readSnapshotFigures, saveSnapshot } from "./snapshot_files.ts";
 import { printLine, readInput, readLine } from "./standard_streams.ts";
 import { USER_COMMANDS } from "./user_commands.ts";
 import { watchUpdates } from "./watch.ts";
@@ -79,9 +78,9 @@ function executorOf(call: CtlCall, client: () => CtlClient): Executor {
       case "wait":
         return await sleep(Math.min(step.ms, WAIT_MS_MAX), undefined);
       case "keepSnapshot":
-        return await saveSnapshot(client(), step);
+        return await (await import("./snapshot_files.ts")).saveSnapshot(client(), step);
       case "snapshotFigures":
-        return readSnapshotFigures(step.file);
+        return (await import("./snapshot_files.ts")).readSnapshotFigures(step.file);
       case "restoreSnapshot":
         return await (await import("../snapshot/restore.ts")).restore(step.args);
       default:

@@ -13,7 +13,8 @@ import { readPassword } from "./standard_streams.ts";
 export interface Settings {
   /** Of endpoints that name none. */
   readonly scheme: "http" | "https";
-  readonly tls: tls.ConnectionOptions;
+  /** Call it only for TLS, because reading the system's authorities takes longer than a request. */
+  readonly tls: () => tls.ConnectionOptions;
   readonly login: Login | null;
   readonly timeoutMs: number;
   readonly loginTimeoutMs: number;
@@ -40,18 +41,24 @@ export function readSettings({ flags }: Pick<CtlCall, "flags">, path: readonly s
   if (flags.has("cert") !== flags.has("key")) {
     throw badArgs(`KeyFile and CertFile must both be present[key: ${given.key}, cert: ${given.cert}]`);
   }
-  const read = readClientTls(given);
-  if (read.kind === "refused") throw badArgs(`${read.message}; ${read.remedy}`);
+  let options = files.length > 0 ? readTlsOptions(given) : undefined;
   const timeoutMs = durationMs(flags.get("command-timeout") ?? "5s") ?? 0;
   return {
     scheme: files.length > 0 || flags.get("insecure-transport") === "false" ? "https" : "http",
-    tls: flags.has("cacert") ? read.options : { ...read.options, ca: defaultAuthorities() },
+    tls: () => options ??= readTlsOptions(given),
     login: loginOf(flags),
     timeoutMs,
     loginTimeoutMs: Math.max(timeoutMs, durationMs(flags.get("dial-timeout") ?? "2s") ?? 0),
     isDefaultEndpoint: !flags.has("endpoints"),
     words: isPrintable ? Deno.args : null,
   };
+}
+
+/** @throws CtlFailure if a file that the flags name cannot be used. */
+function readTlsOptions(given: Readonly<Record<string, string>>): tls.ConnectionOptions {
+  const read = readClientTls(given);
+  if (read.kind === "refused") throw badArgs(`${read.message}; ${read.remedy}`);
+  return given.cacert === "" ? { ...read.options, ca: defaultAuthorities() } : read.options;
 }
 
 /** Like Go, this trusts $SSL_CERT_FILE beside the system's, and ignores a file that it cannot use. (loadSystemRoots) */

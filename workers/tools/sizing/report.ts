@@ -1,7 +1,6 @@
 // The three answers as text for a terminal.
 
-import stringWidth from "string-width";
-import { tableLines } from "../cli/columns.ts";
+import { tableLines, widthOf } from "../cli/columns.ts";
 import { voterCountOf } from "#core/cluster/sites/placement.ts";
 import { printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";
 import { type Fact, secondsRange } from "#core/teaching/sizing/answers/answer.ts";
@@ -147,7 +146,7 @@ function lossNotes(description: Description, { text, paint }: Style): string[] {
 export function wrapped(text: string, columns = LINE_WIDTH): string {
   const lines = [""];
   for (const piece of text.match(/(?:`[^`]*`|\d |[^ ，。：；])*[ ，。：；]?/g)!) {
-    if (stringWidth(lines.at(-1) + piece) > Math.min(columns, LINE_WIDTH)) lines.push("");
+    if (widthOf(lines.at(-1) + piece) > Math.min(columns, LINE_WIDTH)) lines.push("");
     lines[lines.length - 1] += piece;
   }
   return lines.map((line) => line.trimEnd()).join("\n");

@@ -1,13 +1,12 @@
 // Lays out the sheet for a terminal.
 
-import stringWidth from "string-width";
 import { noticesFor } from "#core/teaching/sizing/answers/notices.ts";
 import { sheetOf } from "#core/teaching/sizing/answers/sheet.ts";
 import type { SheetText } from "#core/teaching/sizing/answers/sheet_en.ts";
 import { sheetAsText } from "#core/teaching/sizing/answers/sheet_text.ts";
 import { refusalOf } from "#core/teaching/sizing/answers/shortfall.ts";
 import type { SizingResult } from "#core/teaching/sizing/model/result.ts";
-import { tableLines } from "../cli/columns.ts";
+import { tableLines, widthOf } from "../cli/columns.ts";
 import type { Paint } from "../cli/paint.ts";
 import { descriptionReport, wrapped } from "./report.ts";
 
@@ -42,7 +41,7 @@ export function resultReport(
       ? descriptionReport(result.description, text.answers, paint)
       : paint.faint(paragraph(text.answers.moreDetails)),
   ].join(hasDetails ? "\n\n" : "\n");
-  const rowCounts = report.split("\n").map((line) => Math.ceil(stringWidth(line) / columns) || 1);
+  const rowCounts = report.split("\n").map((line) => Math.ceil(widthOf(line) / columns) || 1);
   if (rowCounts.reduce((sum, count) => sum + count) + PROMPT_ROWS <= rows) return report;
   // The answer has scrolled off the terminal, so it is repeated with the notices on how the placement was read.
   const notices = noticesFor(result.asked, text.answers, "survive");

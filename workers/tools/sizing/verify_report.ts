@@ -1,7 +1,6 @@
 // Prints what `sizing --verify` measures beside what the table predicts, row by row.
 
-import stringWidth from "string-width";
-import { padded } from "../cli/columns.ts";
+import { padded, widthOf } from "../cli/columns.ts";
 import type { Language } from "#core/base/language.ts";
 import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { secondsRange } from "#core/teaching/sizing/answers/answer.ts";
@@ -75,7 +74,7 @@ export async function verify(
     json || isWorthShowing(loss, placement.sites.length)
   );
   const labels = rows.map(({ loss }) => lossLabel(loss, nameOf, text.tolerance));
-  const width = Math.max(...labels.map((label) => stringWidth(label)));
+  const width = Math.max(...labels.map((label) => widthOf(label)));
   const say = json ? console.error : console.log;
   const flags = assumedFlags(placement);
   say(words.begin(printPlacement(placement), flags.join(" ")));

@@ -1,8 +1,7 @@
 // `check --class FOLDER`: builds and grades every submission, then writes a grade table and a page per
 // student.
 
-import stringWidth from "string-width";
-import { padded } from "#workers/tools/cli/columns.ts";
+import { padded, widthOf } from "#workers/tools/cli/columns.ts";
 import { join, relative } from "node:path";
 import { GRADE_FORMATS } from "../grading/grade_formats.ts";
 import type { Grade } from "../grading/grades.ts";
@@ -130,7 +129,7 @@ function fileNames(submissions: readonly Submission[]): readonly string[] {
 }
 
 function formatTable(grades: readonly Grade[], words: CheckWords): string {
-  const width = Math.max(...grades.map(({ student }) => stringWidth(student)));
+  const width = Math.max(...grades.map(({ student }) => widthOf(student)));
   return printable(
     grades.flatMap(({ student, points, pointsMax, remark, review, project }) => [
       `${padded(student, width)}  ${words.points(review === "ungraded" ? "?" : points, pointsMax)}  ${

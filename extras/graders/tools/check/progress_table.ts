@@ -1,7 +1,7 @@
 // Prints a progress bar per milestone. A terminal is redrawn in place; redirected output is written once at
 // the end.
 
-import stringWidth from "string-width";
+import { widthOf } from "#workers/tools/cli/columns.ts";
 import type { GradeProgress } from "#extras/write_raft/core/whole_algorithm/grade_whole.ts";
 import { MILESTONES } from "#extras/write_raft/core/whole_algorithm/milestones/mod.ts";
 import type { CheckTask } from "./ask_protocol.ts";
@@ -76,4 +76,4 @@ export class ProgressTable {
   }
 }
 
-const gap = (text: string, width: number) => " ".repeat(Math.max(0, width - stringWidth(text)));
+const gap = (text: string, width: number) => " ".repeat(Math.max(0, width - widthOf(text)));
