@@ -24,6 +24,31 @@ require_deno() {
   exit 127
 }
 
+# For a start script (workers/bundle/start_script.ts): sets `deno` and the variables as the launcher would, or fails
+# where the launcher has more to do. Its arguments are the Deno that npm installs, and the oldest version's two numbers.
+can_exec() {
+  # The launcher ends its child when npm ends. Deno splits a preloaded path at a comma.
+  case ${npm_command:-} in exec | start) return 1 ;; esac
+  case $root in *[,\'\\]*) return 1 ;; esac
+  if [ -z "${DENO:-}" ] && [ -x "$1" ] && has node; then deno=$1; else has_deno_from "$2" "$3" || return; fi
+
+  case $root in
+    *[!A-Za-z0-9_@%+=:./-]*) FLOTILLA_COMMAND="'$root/flotilla'" ;;
+    *) FLOTILLA_COMMAND=$root/flotilla ;;
+  esac
+  if [ "$(pwd -P 2>/dev/null)" = "$root" ]; then FLOTILLA_COMMAND=./flotilla; fi
+  export FLOTILLA_COMMAND
+  unset FLOTILLA_ORPHAN_SIGNAL INIT_CWD
+}
+
+# Whether `deno` has at least this major and minor version. Its output begins like "deno 2.9.6 (stable".
+has_deno_from() {
+  "$deno" --version 2>/dev/null </dev/null | {
+    IFS=' .' read -r program major minor _ && [ "$program" = deno ] &&
+      { [ "$major" -gt "$1" ] || { [ "$major" -eq "$1" ] && [ "$minor" -ge "$2" ]; }; } 2>/dev/null
+  }
+}
+
 # Each of these prints the commands with which the shell replaces itself by a member.
 member_script_by_node() {
   node --require "$root/bin/node_version.cjs" "$root/workers/command/member_script.js" "$@"

@@ -26,7 +26,7 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   "workers/share": "core @bufbuild/protobuf",
   "workers/jobs": JOBS,
   "workers/routes": "node:",
-  "workers/bundle": "workers/command/commands workers/command/stamps node: rolldown @jridgewell/",
+  "workers/bundle": "workers/command node: rolldown @jridgewell/",
   "workers/command/extras.js": "extras/*/extra.js",
   "workers/build": "core/base bin workers/command workers/bundle workers/tools/cli node: vite",
   "workers/command": "core/base bin workers/routes node:",

@@ -74,6 +74,11 @@ export interface DenoCommand extends Subcommand {
   readonly args?: readonly string[];
   /** Whether suspending it would freeze members, which the user is then told. */
   readonly runsMembers?: (args: readonly string[]) => boolean;
+  /**
+   * If set, ./flotilla replaces itself with the command, unless an argument matches one of these shell patterns. They
+   * name the long runs, which need the launcher as their parent.
+   */
+  readonly execsUnless?: readonly string[];
   /** Whether it will serve the built site, which a clone then builds first. */
   readonly opensSite?: (args: readonly string[], isTerminal: boolean) => boolean;
   /** As a task, it resolves paths against the clone's root, so that any subfolder finds a data directory again. */

@@ -10,7 +10,7 @@ export const STEP = "core/step.ts";
 
 /** Prints the file that the launcher would start. Node runs it, as it runs the launcher. */
 const PRINT_ENTRY = `import { denoArguments } from "./workers/command/deno_arguments.js";
-  console.log(denoArguments("member", process.argv[2]).at(-1));`;
+  console.log(denoArguments(process.argv[3], process.argv[2]).at(-1));`;
 
 const PRINT_CURRENT = `import { bundleUpToDate } from "./workers/command/stamps.js";
   console.log(bundleUpToDate("member"));`;
@@ -48,10 +48,10 @@ export class BundledProject {
   }
 
   /** What the launcher would start, within the project. */
-  async entry(): Promise<string> {
+  async entry(name = "member"): Promise<string> {
     // A bundle is stored only once the second of its sources' last change is over.
     await delay(1_050 - Date.now() % 1_000);
-    const { stdout } = await this.#output("node", ["print_entry.js", Deno.execPath()]);
+    const { stdout } = await this.#output("node", ["print_entry.js", Deno.execPath(), name]);
     return stdout.trim().replace(`${this.root}/`, "");
   }
 

@@ -75,7 +75,9 @@ const FAILING: Readonly<Record<string, readonly [Machine, RegExp]>> = {
 
 for (const [name, [machine, sentence]] of Object.entries(FAILING)) {
   toolTest([LINUX, "node"], `with ${name}, the launchers say what to install`, async () => {
-    for (const command of ["./flotilla sizing", "./flotilla member --version", "bin/etcd --version"]) {
+    // A command that is already bundled runs no Node, so it does not mind an old one.
+    const bundled = "node" in machine.programs ? [] : ["./flotilla sizing", "./flotilla member --version"];
+    for (const command of [...bundled, "./flotilla lessons", "bin/etcd --version"]) {
       const { code, output } = await runOn(machine, command);
 
       assert.match(output, sentence);

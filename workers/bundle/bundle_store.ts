@@ -6,7 +6,9 @@
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
+import { hasPackages } from "../command/install/packages.js";
 import { BUNDLES, type Manifest, manifestPath, ROOT, stampOf } from "../command/stamps.js";
+import { startScript } from "./start_script.ts";
 
 /** A process may still need the parts of a bundle that has been replaced. */
 const RETENTION_MS = 24 * 60 * 60 * 1000;
@@ -43,6 +45,13 @@ export function storeBundle(name: string, { files, sources }: Bundle): string {
   const outputStamps = outputPaths.map((path) => [path, stampOf(path)] as const);
   const stamps = [...sourceStamps, ...outputStamps].map(([path, stamp]) => [path, stamp.text]);
   const manifest: Manifest = { entry, stamps: Object.fromEntries(stamps) };
+  // The script installs nothing, and a running command can ask for a bundle after a lockfile has changed.
+  const script = hasPackages("page") ? startScript(name, manifest) : null;
+  if (script !== null) {
+    const path = `${BUNDLES}${name}.sh`;
+    replaceFile(ROOT + path, script);
+    manifest.stamps[path] = stampOf(path).text;
+  }
   replaceFile(manifestPath(name), JSON.stringify(manifest));
   return entry;
 }

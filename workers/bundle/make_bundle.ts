@@ -5,19 +5,35 @@ import { existsSync, readdirSync } from "node:fs";
 import { isAbsolute, relative } from "node:path";
 import { type OutputAsset, type OutputChunk, rolldown } from "rolldown";
 import { commandNamed } from "../command/commands.js";
+import { DENO_RECORD, NPM_RECORD } from "../command/install/packages.js";
 import { type Bundle, storeBundle } from "./bundle_store.ts";
 import { assetSources, copyAssets, entriesOf } from "./command_files.ts";
 import { LIGHT_SCHEMAS } from "./light_schemas.ts";
+import { PURE_CORE } from "./pure_core.ts";
 import { keepOneMappingPerLine } from "./source_map.ts";
 import { BUNDLES, bundleUpToDate, ROOT } from "../command/stamps.js";
 
-/** An edit of these outdates every bundle: they hold compiler settings, Rolldown's version and the commands. */
+/**
+ * An edit of these outdates every bundle. They hold compiler settings and Rolldown's version, and all that a start
+ * script relies on: the shell's code, the lockfiles, and the record of whichever installer has run.
+ */
 const SETTINGS_FILES = [
   "package.json",
   "tsconfig.json",
   "node_modules/rolldown/package.json",
-  "workers/command/commands.js",
-  "workers/command/extras.js",
+  "flotilla",
+  "bin/runtime.sh",
+  "package-lock.json",
+  "deno.lock",
+  relative(ROOT, NPM_RECORD),
+  relative(ROOT, DENO_RECORD),
+];
+/** The bundler's code, and the launcher's, with the table of commands. */
+const CODE_FOLDERS = [
+  "workers/bundle",
+  "workers/command",
+  "workers/command/install",
+  "workers/command/flags",
 ];
 /** Such as "make_bundle.ts" or "stamps.js". */
 const CODE_FILE = /^\w+\.[jt]s$/;
@@ -41,6 +57,7 @@ async function build(name: string): Promise<Bundle> {
     cwd: ROOT,
     input: entriesOf(name, command),
     platform: "node",
+    treeshake: PURE_CORE,
     // Rolldown only warns of an import that it cannot resolve, and leaves it in the bundle.
     onLog(_level, log, report) {
       if (log.code === "UNRESOLVED_IMPORT") report("error", log);
@@ -62,7 +79,7 @@ async function build(name: string): Promise<Bundle> {
   const modules = watchFiles.filter(isAbsolute).map((path) => relative(ROOT, path));
   return {
     files: new Map(output.map((file) => [file.fileName, contentOf(file)])),
-    sources: [...modules, ...assetSources(assets), ...SETTINGS_FILES, ...bundlerSources()],
+    sources: [...modules, ...assetSources(assets), ...bundlerSources()],
   };
 }
 
@@ -74,11 +91,13 @@ function contentOf(file: OutputChunk | OutputAsset): Uint8Array | string {
   return JSON.stringify({ ...map, names: [], mappings: keepOneMappingPerLine(map.mappings) });
 }
 
-/** This folder's code, and the files in which the optional features in extras/ declare their commands. */
+/** What goes into every bundle, and the files in which the optional features in extras/ declare their commands. */
 function bundlerSources(): readonly string[] {
-  const ownNames = readdirSync(`${ROOT}workers/bundle`).filter((name) => CODE_FILE.test(name));
-  const ownPaths = ownNames.map((name) => `workers/bundle/${name}`);
+  const codePaths = CODE_FOLDERS.flatMap((folder) => {
+    const names = readdirSync(ROOT + folder).filter((name) => CODE_FILE.test(name));
+    return names.map((name) => `${folder}/${name}`);
+  });
   const extras = existsSync(`${ROOT}extras`) ? readdirSync(`${ROOT}extras`) : [];
   const declarations = extras.map((name) => `extras/${name}/extra.js`);
-  return [...ownPaths, ...declarations.filter((path) => existsSync(ROOT + path))];
+  return [...SETTINGS_FILES, ...codePaths, ...declarations].filter((path) => existsSync(ROOT + path));
 }

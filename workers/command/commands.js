@@ -63,6 +63,7 @@ const OWN_COMMANDS = {
     section: "use",
     entry: "workers/tools/sizing/main.ts",
     runsMembers: (args) => args.includes("--verify"),
+    execsUnless: ["--verify"],
     permissions: LOCAL_CLUSTER,
     readsEnv: "all",
   },
@@ -71,6 +72,7 @@ const OWN_COMMANDS = {
     section: "use",
     entry: "workers/tools/local_cluster/main.ts",
     runsMembers: (args) => args.includes("exec") || (args.includes("start") && !args.includes("run")),
+    execsUnless: ["exec", "start", "view"],
     permissions: LOCAL_CLUSTER,
     readsEnv: "all",
   },
@@ -79,6 +81,7 @@ const OWN_COMMANDS = {
     about: "run one etcd-compatible server, configured with etcd's flags",
     section: "operate",
     runsMembers: () => true,
+    execsUnless: [],
   },
   ctl: {
     about: "read and write keys and manage members, with etcdctl's commands",
@@ -87,6 +90,7 @@ const OWN_COMMANDS = {
     // The user names the endpoints, certificates and snapshot files. Only `lock NAME COMMAND` keeps RUN.
     permissions: [READ, WRITE, RUN, "--allow-net"],
     readsEnv: ["ETCDCTL_*", "SSL_CERT_FILE", ...LOCALE],
+    execsUnless: ["lock", "elect", "watch", "keep-alive"],
   },
   "grpc-proxy": {
     ...MEMBER,
@@ -112,6 +116,7 @@ const OWN_COMMANDS = {
     section: "operate",
     entry: "workers/tools/snapshot/main.ts",
     permissions: [READ, WRITE],
+    execsUnless: [],
     taskRunsInRoot: true,
   },
   observe: {
@@ -128,6 +133,7 @@ const OWN_COMMANDS = {
     section: "teach",
     entry: "workers/tools/run/main.ts",
     runsMembers: (args) => args.some((word) => word === "--real" || word.startsWith("--etcd")),
+    execsUnless: ["--real", "--etcd*"],
     parts: EXTRAS.flatMap(({ codeHost = [] }) => codeHost),
     assets: EXTRAS.flatMap(({ codeHostAssets = [] }) => codeHostAssets),
     permissions: LOCAL_CLUSTER,
@@ -138,6 +144,7 @@ const OWN_COMMANDS = {
     section: "teach",
     entry: "workers/tools/possible/main.ts",
     permissions: [WRITE],
+    execsUnless: [],
   },
   hunt: {
     about: "fuzz Flotilla's Raft: inject random faults to find invariant violations",

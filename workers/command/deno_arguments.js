@@ -6,6 +6,9 @@ import { bundleUpToDate } from "./stamps.js";
 import { COMMAND_NAMES, commandNamed } from "./commands.js";
 import { isCheckout, isDeno, pathOf } from "./project.js";
 
+/** Deno's cache of compiled code saves little, and once it is large, members that start together wait for it. */
+export const BUNDLE_FLAGS = ["--no-config", "--no-code-cache"];
+
 /**
  * Everything between `deno run` and the user's arguments.
  *
@@ -62,8 +65,7 @@ function entryArguments(name, deno) {
   if (!isCheckout) return ["--no-config", pathOf(`lib/members/${bundleName(name)}.js`)];
   const file = bundleUpToDate(bundleName(name)) ?? makeBundle(bundleName(name), deno);
   if (file === commandNamed(name).entry) return ["--config", pathOf("deno.json"), pathOf(file)];
-  // Deno's cache of compiled code saves little, and once it is large, members that start together wait for it.
-  return ["--no-config", "--no-code-cache", pathOf(file)];
+  return [...BUNDLE_FLAGS, pathOf(file)];
 }
 
 /**

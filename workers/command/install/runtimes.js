@@ -4,8 +4,8 @@
 
 /** The version that package.json depends on. */
 export const DENO_VERSION = "2.9.6";
-const MAJOR_MIN = 2;
-const MINOR_MIN = 9;
+export const MAJOR_MIN = 2;
+export const MINOR_MIN = 9;
 
 /**
  * @param {string} version
