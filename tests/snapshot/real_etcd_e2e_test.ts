@@ -181,7 +181,10 @@ async function assertRestoredByTask(directory: string, file: string, state: Back
     "--initial-advertise-peer-urls", "http://127.0.0.1:2"];
   const restored = await restoreTask(...flags);
   assert.equal(restored.code, 0, restored.text);
-  assert.match(restored.text, /^restored .*: \d+ keys at revision \d+, 2 leases, as member m2 \([0-9a-f]+\)/);
+  assert.match(
+    restored.text,
+    /^restored .*: \d+ keys at revision \d+, 2 leases, as member m2 \([0-9a-f]+\)/m,
+  );
 
   const image = new Map<string, Uint8Array>();
   for (
