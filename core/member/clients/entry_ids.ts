@@ -3,17 +3,18 @@
 //
 //   | 2 bytes of member id | 5 bytes of start id | 1 byte and more of counter |
 
+import { hexOfUint64 } from "../../base/bytes.ts";
 import type { MemberId } from "../../base/ids.ts";
 
 const SUFFIX_VALUES = 2 ** 48;
 
 export class EntryIds {
-  readonly #prefix: string;
+  readonly #prefix: number;
   #suffix: number;
 
   /** @param startId differs from that of every earlier start. */
   constructor(member: MemberId, startId: number) {
-    this.#prefix = member.slice(-4);
+    this.#prefix = Number.parseInt(member.slice(-4), 16);
     this.#suffix = ((startId % 2 ** 40) * 256) % SUFFIX_VALUES;
   }
 
@@ -39,6 +40,7 @@ export class EntryIds {
   next(): string {
     this.#suffix = (this.#suffix + 1) % SUFFIX_VALUES;
     if (this.#suffix === 0) this.#suffix = 1;
-    return this.#prefix + this.#suffix.toString(16).padStart(12, "0");
+    const high = (this.#prefix << 16) | Math.floor(this.#suffix / 2 ** 32);
+    return hexOfUint64(high, this.#suffix >>> 0);
   }
 }

@@ -41,7 +41,7 @@ import {
 } from "./lease_reader.ts";
 import type { AttachedKeys, Lease } from "./lease_store.ts";
 import { changesSince, type RevisionChanges } from "./history.ts";
-import { readRange, STEP_KEYS } from "./range_reader.ts";
+import { readOneKey, readRange, STEP_KEYS } from "./range_reader.ts";
 import type { KvRecord } from "./record.ts";
 import { RevisionLog } from "./revision_log.ts";
 import { eventsOf, type FoundEvents, StoredEvents, type WatchEvent } from "./stored_events.ts";
@@ -250,10 +250,10 @@ export class KvStore {
    */
   readAtOnce(read: StoreRead, pace: Pace = new Pace(STEP_KEYS)): StoreAnswer | null {
     if (pace.spend(1)) return null;
-    const step = this.#read(read, pace).next();
-    if (!step.done) return null;
-    if (read.kind === "range") this.#store.figures.rangeCount += 1;
-    return step.value;
+    const oneKey = read.kind === "range" ? readOneKey(this.#store.tables, read) : null;
+    const answer = oneKey ?? this.#read(read, pace).next().value ?? null;
+    if (answer !== null && read.kind === "range") this.#store.figures.rangeCount += 1;
+    return answer;
   }
 
   /** The answer at this moment. The store may change between the steps. */

@@ -57,7 +57,7 @@ const BTree = EmptyBTree.constructor as OrderedMapClass;
 
 /** The library's default. */
 const NODE_KEYS_MAX = 32;
-const compareTexts = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+const compareTexts = (a: string, b: string): number => (a < b ? -1 : a === b ? 0 : 1);
 
 /** An empty map over strings, in the order of their UTF-16 code units. */
 export function orderedByText<V>(): OrderedMap<string, V> {

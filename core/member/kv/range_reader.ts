@@ -5,7 +5,7 @@ import { ETCD_ERRORS, type EtcdError } from "../../base/etcd_error.ts";
 import type { Revision } from "../../base/ids.ts";
 import type { Pace, Steps } from "../../base/steps.ts";
 import { keySpanOf, keyTextOf } from "./key_text.ts";
-import { pairsOf, rangeResponse } from "./stored_pairs.ts";
+import { pairsOf, rangeResponse, SMALL_BYTES_MAX } from "./stored_pairs.ts";
 import { sortPairs } from "./range_order.ts";
 import type { KvRecord } from "./record.ts";
 import type { ChangeNumber } from "./record_page.ts";
@@ -42,6 +42,21 @@ export function* readRange(
   const numbers = more ? sorted.slice(0, request.limit) : sorted;
   const pairs = yield* pairsOf(tables.log, numbers, { keysOnly: request.keysOnly, pace });
   return rangeResponse({ revision: newest, more, count }, pairs);
+}
+
+/**
+ * What `readRange` gives for the present version of one key, without the cost of its steps. Most reads are of this
+ * kind. Null for any other request, and for a large value.
+ */
+export function readOneKey({ index, log, revision }: KvTables, request: RangeRequest): RangeResponse | null {
+  const isPlain = request.rangeEnd.length === 0 && request.revision <= 0 && !request.countOnly &&
+    !hasBounds(request) && isSorted(request);
+  if (!isPlain) return null;
+  const newest = index.newest(keyTextOf(request.key));
+  const record = newest > 0 ? log.record(newest) : null;
+  if (record !== null && record.valueBytes > SMALL_BYTES_MAX) return null;
+  const kvs = record === null ? [] : [record.kvOf(request.keysOnly)];
+  return rangeResponse({ revision, more: false, count: kvs.length }, kvs);
 }
 
 /** The versions in force after the changes before `end`. */

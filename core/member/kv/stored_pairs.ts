@@ -10,7 +10,7 @@ import { RevisionLog } from "./revision_log.ts";
 
 /** A response with fewer pairs than this is built immediately instead of on demand. */
 const SMALL_COUNT_MAX = 1_000;
-const SMALL_BYTES_MAX = 256 * 1024;
+export const SMALL_BYTES_MAX = 256 * 1024;
 
 /** Pairs that later changes of the store do not change. */
 export class StoredPairs {

@@ -4,7 +4,7 @@
 // of a simulated cluster's time.
 
 import { violated } from "../../base/assert.ts";
-import { copyBytes, copyInto, hexDigit } from "../../base/bytes.ts";
+import { copyBytes, copyInto, hexDigit, hexOfUint64 } from "../../base/bytes.ts";
 import type { SharedBuffer } from "../../base/shared_buffer.ts";
 import { saturate } from "./integers.ts";
 import { MalformedBytes } from "./malformed.ts";
@@ -188,8 +188,11 @@ export class ProtoReader {
     return this.#varint() !== 0;
   }
 
-  /** An unsigned 64-bit integer as 16 hex digits. */
-  id(): string {
+  /**
+   * An unsigned 64-bit integer as 16 hex digits.
+   * @param recurs false for the id of an entry, which is not worth remembering.
+   */
+  id(recurs = true): string {
     this.#expect(VARINT);
     let low = 0;
     let high = 0;
@@ -199,7 +202,7 @@ export class ProtoReader {
       if (shift < 32) low |= bits << shift;
       if (shift === 28) high = bits >>> 4;
       else if (shift > 28) high |= bits << (shift - 32);
-      if (byte < 0x80) return idOf(high >>> 0, low >>> 0);
+      if (byte < 0x80) return recurs ? idOf(high >>> 0, low >>> 0) : hexOfUint64(high, low);
     }
     throw new MalformedBytes("a varint without end");
   }
@@ -314,25 +317,10 @@ function idOf(high: number, low: number): string {
   const key = low | 0;
   const met = known.get(key);
   if (met?.high === high) return met.id;
-  const id = hexOf(high, low);
+  const id = hexOfUint64(high, low);
   if (known.size >= KNOWN_COUNT_MAX) known.clear();
   known.set(key, { high, id });
   return id;
-}
-
-const HEX_CODES = Uint8Array.from("0123456789abcdef", (digit) => digit.charCodeAt(0));
-const hexCodes = new Array<number>(16).fill(0);
-
-/**
- * As one flat string. `toString(16)` is slow for numbers above 2^31, and a joined string is copied when it is
- * hashed.
- */
-function hexOf(high: number, low: number): string {
-  for (let at = 0; at < 8; at++) {
-    hexCodes[at] = HEX_CODES[(high >>> (28 - 4 * at)) & 15]!;
-    hexCodes[8 + at] = HEX_CODES[(low >>> (28 - 4 * at)) & 15]!;
-  }
-  return String.fromCharCode(...hexCodes);
 }
 
 /** The value of eight hex digits. */

@@ -316,7 +316,7 @@ function headerIn(reader: ProtoReader): Header {
   let id = NO_ID, username = "", revision = 0;
   while (reader.next()) {
     const { field } = reader;
-    if (field === 1) id = reader.id();
+    if (field === 1) id = reader.id(false);
     else if (field === 2) username = fromUtf8(reader.view());
     else if (field === 3) revision = reader.signed();
     else reader.skip(); // a field of a later release

@@ -31,7 +31,7 @@ Deno.test("a stuck gRPC stream encodes one large response", () => {
   };
   new GrpcStream({ stream, headers: new Map(), traffic: {} }, { takesMany: true, open });
 
-  assert.equal(encodedCountOf(sink.send), 1);
+  assert.equal(encodedCountOf((response) => sink.send(response)), 1);
 });
 
 Deno.test("a stuck JSON stream holds one chunk of the responses that are gathered in steps", async () => {

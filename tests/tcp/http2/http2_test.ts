@@ -13,8 +13,9 @@ import {
   PAYLOAD_BYTES_MAX,
   TYPE,
 } from "#workers/deno/http2/frames.ts";
-import { type Header, HpackDecoder, hpackEncode } from "#workers/deno/http2/hpack.ts";
+import { HpackDecoder, hpackEncode } from "#workers/deno/http2/hpack.ts";
 import { huffmanDecode } from "#workers/deno/http2/huffman.ts";
+import type { Header } from "#workers/deno/http2/header_map.ts";
 
 Deno.test("header blocks are decoded as in RFC 7541, appendix C.4: Huffman text and a growing table", () => {
   const decoder = new HpackDecoder();

@@ -23,6 +23,7 @@ import { reportFailure } from "../net/request_failure.ts";
 import { afterIo, runCooperatively } from "../turns.ts";
 import { decodeQueued } from "./long_requests.ts";
 import { snapshotCall } from "./snapshot_stream.ts";
+import type { HeaderMap } from "../http2/header_map.ts";
 
 const ANONYMOUS: Credentials = { kind: "anonymous" };
 
@@ -198,7 +199,7 @@ export function toClientHeaders(
 }
 
 export function clientHeadersOf(
-  metadata: ReadonlyMap<string, string>,
+  metadata: HeaderMap,
   commonName: string | null,
 ): ClientHeaders {
   const token = metadata.get("token") ?? metadata.get("authorization");

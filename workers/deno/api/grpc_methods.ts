@@ -5,6 +5,7 @@ import { type ApiHost, clientHeadersOf } from "./api_host.ts";
 import type { UnaryMethod } from "../grpc/grpc_server.ts";
 import type { StreamHandler } from "../http2/server_connection.ts";
 import type { StreamMethod } from "../grpc/grpc_stream.ts";
+import type { HeaderMap } from "../http2/header_map.ts";
 
 /** By path. Services that are not in the table are UNIMPLEMENTED. */
 export function etcdGrpcMethods(host: ApiHost): ReadonlyMap<string, UnaryMethod> {
@@ -46,6 +47,6 @@ export function withCommonName(handler: StreamHandler, commonName: string | null
   };
 }
 
-function commonNameIn(metadata: ReadonlyMap<string, string>): string | null {
+function commonNameIn(metadata: HeaderMap): string | null {
   return metadata.get(COMMON_NAME) ?? null;
 }

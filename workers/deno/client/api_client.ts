@@ -14,7 +14,7 @@ import type { EtcdError } from "#core/base/etcd_error.ts";
 import { Auth } from "#core/member/wire/gen/rpc_pb.ts";
 import { pathOf } from "#core/member/wire/rpc.ts";
 import { GrpcChannel } from "./grpc_channel.ts";
-import type { Header } from "../http2/hpack.ts";
+import type { Header } from "../http2/header_map.ts";
 import { EndpointPool } from "./endpoint_pool.ts";
 
 const FAILURE_WAIT_MS = 1_000;

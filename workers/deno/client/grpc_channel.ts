@@ -9,7 +9,7 @@ import { EndpointPool } from "./endpoint_pool.ts";
 import type { GrpcAnswer } from "../grpc/grpc_server.ts";
 import { callHeaders, COMPRESSED_FLAG, FRAME_HEADER_BYTES, frameOf, FrameReader } from "../grpc/grpc_wire.ts";
 import { ClientConnection, type ClientStream } from "../http2/client_connection.ts";
-import type { Header } from "../http2/hpack.ts";
+import type { Header } from "../http2/header_map.ts";
 
 /** Receives the events of a call. */
 export interface GrpcListener {

@@ -5,7 +5,7 @@ import { errorText } from "#core/base/refusal.ts";
 import type { WireCall } from "#core/etcd/ctl/grpc_calls.ts";
 import { DEADLINE } from "#core/etcd/ctl/step.ts";
 import type { GrpcCall, GrpcChannel } from "./grpc_channel.ts";
-import type { Header } from "../http2/hpack.ts";
+import type { Header } from "../http2/header_map.ts";
 
 /** The end of a call is an error, whose code may be "ok". */
 export type Received<Answer> = { readonly kind: "answer"; readonly answer: Answer } | EtcdError;

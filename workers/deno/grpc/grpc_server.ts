@@ -7,19 +7,21 @@
 //
 // (github.com/grpc/grpc, doc/PROTOCOL-HTTP2.md)
 
+import { EMPTY_BYTES } from "#core/base/bytes.ts";
 import type { GrpcCode } from "#core/base/etcd_error.ts";
-import type { WireResponse } from "#core/member/wire/rpc.ts";
+import type { CallSink, OpenCall, WireResponse } from "#core/member/wire/rpc.ts";
 import { GrpcCallCounts } from "./grpc_call_counts.ts";
 import { GrpcStream, type StreamMethod } from "./grpc_stream.ts";
 import { refuse } from "./grpc_wire.ts";
 import { hpackEncode } from "../http2/hpack.ts";
 import type { StreamHandler, StreamListener } from "../http2/server_connection.ts";
+import type { HeaderMap } from "../http2/header_map.ts";
 
 /** Handles a message and sends one answer by `reply`. Returns a function to call when the client cancels. */
 export type UnaryMethod = (
   request: Uint8Array,
   reply: (answer: GrpcAnswer | WireResponse) => void,
-  metadata: ReadonlyMap<string, string>,
+  metadata: HeaderMap,
 ) => Cancel | null;
 export type Cancel = () => void;
 
@@ -63,6 +65,7 @@ export function grpcHandler(options: GrpcServerOptions): StreamHandler {
         {
           stream,
           headers,
+          path,
           messageBytesMax,
           takesGzip: options.takesGzip ?? false,
           isLeaderless,
@@ -83,32 +86,51 @@ const NOT_GRPC = hpackEncode([[":status", "415"]]);
 /** For a stream after its response: all further events are ignored. */
 const IGNORE_EVENTS: StreamListener = { onData() {}, onEnd() {}, onAborted() {} };
 
-/** A unary method as a stream of one message in each direction. It begins when the request is complete. */
+/** A unary method as a stream of one message in each direction. */
 function asStream(method: UnaryMethod): StreamMethod {
-  return {
-    takesMany: false,
-    open(sink, metadata) {
-      let request: Uint8Array, cancel: Cancel | null = null;
-      return {
-        receive(bytes) {
-          request = bytes;
-          return null;
-        },
-        halfClose() {
-          cancel = method(request, (answer) => {
-            if ("code" in answer) return sink.end(answer);
-            sink.send(
-              "bytes" in answer ? { toBytes: () => answer.bytes, toJson: () => null, large: null } : answer,
-            );
-            sink.end(null);
-          }, metadata);
-        },
-        cancel: () => cancel?.(),
-        takeJson: () => null,
-        ackResponses() {},
-      };
-    },
-  };
+  return { takesMany: false, open: (sink, metadata) => new UnaryCall(method, sink, metadata) };
+}
+
+/** It begins when the request is complete. */
+class UnaryCall implements OpenCall {
+  readonly #method: UnaryMethod;
+  readonly #sink: CallSink;
+  readonly #metadata: HeaderMap;
+  #request: Uint8Array = EMPTY_BYTES;
+  #cancel: Cancel | null = null;
+
+  constructor(method: UnaryMethod, sink: CallSink, metadata: HeaderMap) {
+    this.#method = method;
+    this.#sink = sink;
+    this.#metadata = metadata;
+  }
+
+  receive(bytes: Uint8Array): null {
+    this.#request = bytes;
+    return null;
+  }
+
+  halfClose(): void {
+    this.#cancel = this.#method(this.#request, (answer) => this.#reply(answer), this.#metadata);
+  }
+
+  #reply(answer: GrpcAnswer | WireResponse): void {
+    if ("code" in answer) return this.#sink.end(answer);
+    this.#sink.send(
+      "bytes" in answer ? { toBytes: () => answer.bytes, toJson: () => null, large: null } : answer,
+    );
+    this.#sink.end(null);
+  }
+
+  cancel(): void {
+    this.#cancel?.();
+  }
+
+  takeJson(): null {
+    return null;
+  }
+
+  ackResponses(): void {}
 }
 
 /** grpc-go's error text. */

@@ -6,7 +6,6 @@ import { ETCD_ERRORS, type EtcdError, type GrpcCode, otherError } from "#core/ba
 import { UNACKED_EVENTS_MAX } from "#core/member/clients/watch_server.ts";
 import { messagePieces } from "#core/member/wire/large_message.ts";
 import type { CallSink, OpenCall, WireResponse } from "#core/member/wire/rpc.ts";
-import { guarded } from "../net/request_failure.ts";
 import { AWAITED_BYTES_MIN, SerialQueue } from "../net/serial_queue.ts";
 import { afterIo } from "../turns.ts";
 import { startDeadline } from "./deadline.ts";
@@ -25,21 +24,21 @@ import {
 } from "./grpc_wire.ts";
 import { isRead, isReadOnly, isSerializable } from "./reads.ts";
 import type { StreamListener } from "../http2/server_connection.ts";
+import type { HeaderMap } from "../http2/header_map.ts";
 
 export interface StreamMethod {
   /** Whether the client may send any number of messages, or exactly one. */
   readonly takesMany: boolean;
   /** Opens the call, or returns the reason why not. */
-  open(sink: CallSink, metadata: ReadonlyMap<string, string>): OpenCall | EtcdError;
+  open(sink: CallSink, metadata: HeaderMap): OpenCall | EtcdError;
 }
 
 /** A watch stream waits for an acknowledgement after this many responses. */
 const BURST_COUNT = UNACKED_EVENTS_MAX;
 
-export class GrpcStream implements StreamListener {
+export class GrpcStream implements StreamListener, CallSink {
   readonly #parts: CallParts;
   readonly #takesMany: boolean;
-  readonly #encoding: string;
   readonly #cancelDeadline: (() => void) | null = null;
   #call: OpenCall | null = null;
   readonly #received = new FrameReader();
@@ -47,8 +46,8 @@ export class GrpcStream implements StreamListener {
   /** The message of a call that has a single request. */
   #request: Uint8Array | null = null;
   #answering = false;
-  /** A large response is sent in pieces, and others wait for it. */
-  readonly #queue = new SerialQueue();
+  /** A large response is sent in pieces, and others wait for it. Null until there may be one. */
+  #queue: SerialQueue | null = null;
   /** Responses that are sent, and not yet acknowledged to the call. */
   #sentCount = 0;
   #isOver = false;
@@ -56,12 +55,7 @@ export class GrpcStream implements StreamListener {
   constructor(parts: CallParts, method: StreamMethod) {
     this.#parts = parts;
     this.#takesMany = method.takesMany;
-    this.#encoding = parts.headers.get("grpc-encoding") ?? "";
-    const fail = (error: unknown) => parts.stream.fail(error);
-    const opened = method.open({
-      send: guarded((response) => this.#send(response), fail),
-      end: guarded((error) => this.#end(error), fail),
-    }, parts.headers);
+    const opened = method.open(this, parts.headers);
     if ("kind" in opened) {
       this.#end(opened);
       return;
@@ -73,6 +67,23 @@ export class GrpcStream implements StreamListener {
       deadlineMs,
       () => this.#abort("deadlineExceeded", "context deadline exceeded"),
     );
+  }
+
+  /** Like `end`, this runs in a step of the member, which an error here must not reach. */
+  send(response: WireResponse): void {
+    try {
+      this.#send(response);
+    } catch (error) {
+      this.#parts.stream.fail(error);
+    }
+  }
+
+  end(error: EtcdError | null): void {
+    try {
+      this.#end(error);
+    } catch (failure) {
+      this.#parts.stream.fail(failure);
+    }
   }
 
   onData(bytes: Uint8Array): void {
@@ -97,8 +108,7 @@ export class GrpcStream implements StreamListener {
     if (!this.#received.isEmpty || (!this.#takesMany && this.#messageCount === 0)) {
       return this.#abort("internal", "grpc: request ended before its message did");
     }
-    const { stream, headers } = this.#parts;
-    const path = headers.get(":path")!;
+    const { stream, path } = this.#parts;
     if (!isRead(path)) return this.#call!.halfClose();
     stream.admitRead({
       isSerializable: () => this.#request !== null && isSerializable(path, this.#request),
@@ -130,14 +140,15 @@ export class GrpcStream implements StreamListener {
 
   /** Ends the call if that fails. The texts are grpc-go's. */
   #decompress(frame: Uint8Array): Uint8Array | void {
-    const { takesGzip, messageBytesMax } = this.#parts;
+    const { takesGzip, messageBytesMax, headers } = this.#parts;
+    const encoding = headers.get("grpc-encoding") ?? "";
     if (frame[0] !== COMPRESSED_FLAG) {
       return this.#abort("internal", `grpc: received unexpected payload format ${frame[0]}`);
     }
-    if (!takesGzip || this.#encoding !== "gzip") {
+    if (!takesGzip || encoding !== "gzip") {
       return this.#abort(
         "unimplemented",
-        `grpc: Decompressor is not installed for grpc-encoding "${this.#encoding}"`,
+        `grpc: Decompressor is not installed for grpc-encoding "${encoding}"`,
       );
     }
     try {
@@ -153,27 +164,37 @@ export class GrpcStream implements StreamListener {
   }
 
   #send(response: WireResponse): void {
-    const { stream, traffic } = this.#parts;
-    const onSent = () => this.#onSent();
     this.#beginAnswer();
-    this.#queue.add((onDone) => {
-      const onAllSent = () => {
-        onSent();
-        onDone();
-      };
-      if (response.large === null) {
-        const bytes = response.toBytes();
-        traffic.sentBytes += bytes.length;
-        const isAwaited = this.#takesMany && bytes.length >= AWAITED_BYTES_MIN;
-        if (isAwaited) return stream.sendPieces([frameOf(bytes)].values(), onAllSent);
-        stream.sendData(frameOf(bytes), onSent);
-        return onDone();
-      }
-      const { sizeBytes, pieces } = messagePieces(response.large);
-      traffic.sentBytes += sizeBytes;
-      stream.sendData(frameHeader(sizeBytes));
-      stream.sendPieces(pieces, onAllSent);
-    });
+    const isPlain = this.#queue === null && !this.#takesMany && response.large === null;
+    if (isPlain) return this.#parts.stream.sendData(this.#frameOf(response), () => this.#onSent());
+    this.#queue ??= new SerialQueue();
+    this.#queue.add((onDone) => this.#sendInTurn(response, onDone));
+  }
+
+  /** @param onDone lets the next response begin. */
+  #sendInTurn(response: WireResponse, onDone: () => void): void {
+    const { stream, traffic } = this.#parts;
+    const onAllSent = () => {
+      this.#onSent();
+      onDone();
+    };
+    if (response.large === null) {
+      const frame = this.#frameOf(response);
+      const isAwaited = this.#takesMany && frame.length >= AWAITED_BYTES_MIN;
+      if (isAwaited) return stream.sendPieces([frame].values(), onAllSent);
+      stream.sendData(frame, () => this.#onSent());
+      return onDone();
+    }
+    const { sizeBytes, pieces } = messagePieces(response.large);
+    traffic.sentBytes += sizeBytes;
+    stream.sendData(frameHeader(sizeBytes));
+    stream.sendPieces(pieces, onAllSent);
+  }
+
+  #frameOf(response: WireResponse): Uint8Array {
+    const bytes = response.toBytes();
+    this.#parts.traffic.sentBytes += bytes.length;
+    return frameOf(bytes);
   }
 
   /**
@@ -210,7 +231,9 @@ export class GrpcStream implements StreamListener {
     if (error !== null && this.#showsLostQuorum(error)) stream.timeOutWaitingReads();
     if (error !== null && !this.#answering) return refuse(stream, error.code, error.message);
     this.#beginAnswer();
-    this.#queue.add(() => stream.sendTrailers(error === null ? ANSWER_TRAILERS : errorTrailers(error)));
+    const trailers = error === null ? ANSWER_TRAILERS : errorTrailers(error);
+    if (this.#queue === null) stream.sendTrailers(trailers);
+    else this.#queue.add(() => stream.sendTrailers(trailers));
   }
 
   /**
@@ -218,8 +241,7 @@ export class GrpcStream implements StreamListener {
    * a leader that has long been replaced, unless it was never proposed.
    */
   #showsLostQuorum({ code, message }: EtcdError): boolean {
-    const { headers, isLeaderless } = this.#parts;
-    const path = headers.get(":path")!;
+    const { path, isLeaderless } = this.#parts;
     if (!isRead(path) || this.#request === null) return false;
     const { neverProposed, timeout } = ETCD_ERRORS;
     // A client's own deadline has the same text, with another code.

@@ -4,13 +4,15 @@
 import { Buffer } from "node:buffer";
 import { readUint32, writeUint32 } from "#core/base/big_endian.ts";
 import { type EtcdError, GRPC_CODE_NUMBER, type GrpcCode } from "#core/base/etcd_error.ts";
-import { type Header, hpackEncode } from "../http2/hpack.ts";
+import { hpackEncode } from "../http2/hpack.ts";
 import type { ServerStream } from "../http2/server_connection.ts";
+import type { Header, HeaderMap } from "../http2/header_map.ts";
 
 /** The parts of a call of any kind. */
 export interface CallParts {
   readonly stream: ServerStream;
-  readonly headers: ReadonlyMap<string, string>;
+  readonly headers: HeaderMap;
+  readonly path: string;
   readonly messageBytesMax: number;
   readonly takesGzip: boolean;
   /** Undefined in a proxy, which cannot tell. */
@@ -124,10 +126,8 @@ const TIMEOUT_MS_MAX = 2_147_483_647;
 
 /** grpc-timeout has up to eight digits and a unit. Null when it is missing or invalid. */
 export function timeoutMs(header: string | undefined): number | null {
-  if (header === undefined) return null;
-  const [, digits, unit] = /^(\d{1,8})([HMSmun])$/.exec(header) ?? [];
-  if (digits === undefined || unit === undefined) return null;
-  return Math.min(TIMEOUT_MS_MAX, Number(digits) * UNIT_MS[unit]!);
+  if (header === undefined || !/^\d{1,8}[HMSmun]$/.test(header)) return null;
+  return Math.min(TIMEOUT_MS_MAX, parseInt(header) * UNIT_MS[header.at(-1)!]!);
 }
 
 /**

@@ -1,9 +1,9 @@
 // The headers of a client that the proxy forwards: its token, and whether it requires a leader.
 // (proxy/grpcproxy: withClientAuthToken)
 
-import type { Header } from "../http2/hpack.ts";
+import type { Header, HeaderMap } from "../http2/header_map.ts";
 
-export type Metadata = ReadonlyMap<string, string>;
+export type Metadata = HeaderMap;
 
 const NAMES = ["token", "authorization", "hasleader"];
 

@@ -6,11 +6,12 @@ import { readUint32 } from "#core/base/big_endian.ts";
 import { Http2Connection } from "./connection.ts";
 import { CODE, ConnectionFault, frame, PREFACE, TYPE } from "./frames.ts";
 import { Http2Stream } from "./stream.ts";
+import type { HeaderMap } from "./header_map.ts";
 
 /** Receives the events of a stream. None follows after `onEnd` or `onBroken`. */
 export interface ClientStreamListener {
   /** Called for the response's headers, and again for its trailers. */
-  onHeaders(headers: ReadonlyMap<string, string>): void;
+  onHeaders(headers: HeaderMap): void;
   onData(bytes: Uint8Array): void;
   onEnd(): void;
   /** `unprocessed`: the server has not processed the request, so it is safe to repeat. */
@@ -124,7 +125,7 @@ export class ClientConnection extends Http2Connection<ClientStream> {
 
   protected override onHeaders(
     streamId: number,
-    headers: ReadonlyMap<string, string>,
+    headers: HeaderMap,
     endStream: boolean,
   ): void {
     this.streams.get(streamId)?.takeHeaders(headers, endStream);
@@ -202,7 +203,7 @@ export class ClientStream extends Http2Stream {
 
   // --- For the connection
 
-  takeHeaders(headers: ReadonlyMap<string, string>, endStream: boolean): void {
+  takeHeaders(headers: HeaderMap, endStream: boolean): void {
     if (this.over) return;
     this.#listener.onHeaders(headers);
     if (endStream) this.#finish();

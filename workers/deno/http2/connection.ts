@@ -30,6 +30,7 @@ import {
 } from "./frames.ts";
 import { HEADER_LIST_BYTES_MAX, HpackDecoder, NO_TABLE, TABLE_BYTES_MAX } from "./hpack.ts";
 import type { Http2Stream, StreamCarrier, Windows } from "./stream.ts";
+import type { HeaderMap } from "./header_map.ts";
 
 /** The time budget for one connection's frames per event loop turn. */
 export const TURN_MS_MAX = 2;
@@ -74,7 +75,7 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
 
   protected abstract onHeaders(
     streamId: number,
-    headers: ReadonlyMap<string, string>,
+    headers: HeaderMap,
     endStream: boolean,
   ): void;
   protected abstract onReset(streamId: number, code: number): void;

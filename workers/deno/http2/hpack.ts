@@ -3,9 +3,8 @@
 // bytes.
 
 import { copyBytes, equalBytes } from "#core/base/bytes.ts";
+import { type Header, type HeaderMap, ListedHeaders } from "./header_map.ts";
 import { huffmanDecode } from "./huffman.ts";
-
-export type Header = readonly [name: string, value: string];
 
 /** Appendix A, beginning with entry 1. */
 const STATIC_TABLE: readonly Header[] = [
@@ -43,7 +42,7 @@ export const NO_TABLE = Uint8Array.of(0x20);
 
 /** For one direction of a connection. Blocks must be decoded in the order in which they arrive. */
 export class HpackDecoder {
-  /** Newest first, like their indexes. */
+  /** Oldest first. Indexes count from the newest. */
   readonly #entries: Header[] = [];
   #entriesBytes = 0;
   #bytesMax = TABLE_BYTES_MAX;
@@ -51,17 +50,16 @@ export class HpackDecoder {
    * The last block, unless it has changed the table. Most calls of a client have the headers of the call
    * before.
    */
-  #last: { readonly block: Uint8Array; readonly headers: ReadonlyMap<string, string> } | null = null;
+  #last: { readonly block: Uint8Array; readonly headers: HeaderMap } | null = null;
   #hasChanged = false;
 
-  /** As `decode`. Of headers with the same name, the last one counts. */
-  decodeToMap(block: Uint8Array): ReadonlyMap<string, string> | null {
+  /** As `decode`. */
+  decodeToMap(block: Uint8Array): HeaderMap | null {
     if (this.#last !== null && equalBytes(block, this.#last.block)) return this.#last.headers;
     this.#hasChanged = false;
     const list = this.decode(block);
     if (list === null) return null;
-    const headers = new Map<string, string>();
-    for (const [name, value] of list) headers.set(name, value);
+    const headers = new ListedHeaders(list);
     this.#last = this.#hasChanged ? null : { block: copyBytes(block), headers };
     return headers;
   }
@@ -107,18 +105,19 @@ export class HpackDecoder {
 
   #at(index: number | null): Header | null {
     if (index === null || index === 0) return null;
-    return STATIC_TABLE[index - 1] ?? this.#entries[index - 1 - STATIC_TABLE.length] ?? null;
+    if (index <= STATIC_TABLE.length) return STATIC_TABLE[index - 1]!;
+    return this.#entries.at(STATIC_TABLE.length - index) ?? null;
   }
 
   #add(header: Header): void {
-    this.#entries.unshift(header);
+    this.#entries.push(header);
     this.#entriesBytes += bytesOf(header);
     this.#evict();
   }
 
   #evict(): void {
     this.#hasChanged = true;
-    while (this.#entriesBytes > this.#bytesMax) this.#entriesBytes -= bytesOf(this.#entries.pop()!);
+    while (this.#entriesBytes > this.#bytesMax) this.#entriesBytes -= bytesOf(this.#entries.shift()!);
   }
 }
 
@@ -156,8 +155,8 @@ function pushText(bytes: number[], text: string): void {
   for (let i = 0; i < text.length; i++) bytes.push(text.charCodeAt(i) & 0xff);
 }
 
-function bytesOf([name, value]: Header): number {
-  return name.length + value.length + ENTRY_OVERHEAD_BYTES;
+function bytesOf(header: Header): number {
+  return header[0].length + header[1].length + ENTRY_OVERHEAD_BYTES;
 }
 
 /** A cursor over a block. Every method returns null when the block ends too early or a value is too large. */

@@ -4,8 +4,9 @@
 import type http from "node:http";
 import type net from "node:net";
 import { type HttpExchange, httpExchange } from "../net/http_exchange.ts";
-import { type Header, hpackEncode } from "./hpack.ts";
+import { hpackEncode } from "./hpack.ts";
 import { type ServerStream, type StreamHandler, type StreamListener, WINDOWS } from "./server_connection.ts";
+import type { Header, HeaderMap } from "./header_map.ts";
 
 /** Headers of an HTTP/1.1 connection, which HTTP/2 forbids. (RFC 9113 §8.2.2) */
 const CONNECTION_HEADERS = new Set(["connection", "keep-alive", "transfer-encoding", "upgrade"]);
@@ -29,7 +30,7 @@ export function withPages(
 
 function exchangeOn(
   stream: ServerStream,
-  headers: ReadonlyMap<string, string>,
+  headers: HeaderMap,
   socket: net.Socket,
 ): HttpExchange {
   const fields = [...headers].filter(([name]) => !name.startsWith(":"));
@@ -50,7 +51,7 @@ function exchangeOn(
 }
 
 /** An end before the request's would reset the stream, and curl 7.88 then drops the response. */
-function endResponse(stream: ServerStream, headers: ReadonlyMap<string, string>): void {
+function endResponse(stream: ServerStream, headers: HeaderMap): void {
   const length = headers.get("content-length");
   const mayArrive = !headers.has("expect") && Number(length ?? 0) <= WINDOWS.streamBytes;
   if (mayArrive) stream.endAfterRequest(length === undefined ? UNSIZED_WAIT_MS_MAX : null);

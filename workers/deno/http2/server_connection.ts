@@ -10,6 +10,7 @@ import { CODE, ConnectionFault, FLAG, frame, numberFrame, PREFACE, SETTING, TYPE
 import { type PingTimes, pingWhenIdle } from "./idle_ping.ts";
 import { type Read, ReadAdmission } from "./read_admission.ts";
 import { Http2Stream } from "./stream.ts";
+import type { HeaderMap } from "./header_map.ts";
 
 /** Receives the events of a stream. */
 export interface StreamListener {
@@ -23,7 +24,7 @@ export interface StreamListener {
   onAborted(): void;
 }
 
-export type StreamHandler = (stream: ServerStream, headers: ReadonlyMap<string, string>) => StreamListener;
+export type StreamHandler = (stream: ServerStream, headers: HeaderMap) => StreamListener;
 
 export const WINDOWS = {
   /** A whole request in most cases. */
@@ -121,7 +122,7 @@ export class ServerConnection extends Http2Connection<ServerStream> {
 
   protected override onHeaders(
     streamId: number,
-    headers: ReadonlyMap<string, string>,
+    headers: HeaderMap,
     endStream: boolean,
   ): void {
     if (streamId % 2 === 0) throw new ConnectionFault(CODE.protocolError, "malformed HEADERS");

@@ -8,7 +8,7 @@ import { callOf, loginCall, type WireCall } from "#core/etcd/ctl/grpc_calls.ts";
 import { type CtlAnswer, CtlFailure, DEADLINE, EXIT } from "#core/etcd/ctl/step.ts";
 import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import { channelTo, type GrpcChannel } from "../../deno/client/grpc_channel.ts";
-import type { Header } from "../../deno/http2/hpack.ts";
+import type { Header } from "../../deno/http2/header_map.ts";
 import { readEndpoints } from "../../deno/process/subcommand.ts";
 import { HINTS } from "./hint_sentences.ts";
 import { explainSilence, workingMemberHint } from "./hints.ts";

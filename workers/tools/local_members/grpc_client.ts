@@ -9,7 +9,7 @@ import type { DescMethod, MessageInitShape, MessageShape } from "@bufbuild/proto
 import { pathOf } from "#core/member/wire/rpc.ts";
 import { callHeaders, FRAME_HEADER_BYTES, frameOf, FrameReader } from "../../deno/grpc/grpc_wire.ts";
 import { ClientConnection } from "../../deno/http2/client_connection.ts";
-import type { Header } from "../../deno/http2/hpack.ts";
+import type { Header, HeaderMap } from "../../deno/http2/header_map.ts";
 
 /** A server error, or code 14 (UNAVAILABLE) if the connection broke first and the outcome is unknown. */
 export class GrpcError extends Error {
@@ -72,7 +72,7 @@ export class GrpcClient {
       const block = (!headers && this.#blocks.get(path)) || callHeaders(this.#url, path, headers);
       if (!headers) this.#blocks.set(path, block);
       const chunks: Uint8Array[] = [];
-      let trailers: ReadonlyMap<string, string> | undefined;
+      let trailers: HeaderMap | undefined;
       const end = (code: number, why: string) => {
         clearTimeout(timer);
         if (code === 0) resolve(Buffer.concat(chunks).subarray(FRAME_HEADER_BYTES));

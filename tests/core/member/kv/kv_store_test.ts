@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
+import { storedPairsOf } from "#core/member/kv/stored_pairs.ts";
 import { Prng } from "#core/base/prng.ts";
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { deleteRangeRequest, KvStore, prefixEnd, putRequest, rangeRequest } from "#core/member/kv/mod.ts";
@@ -300,5 +301,27 @@ Deno.test("a range that is sorted by value has the order of a plain stable sort,
       const wrongAt = kvs.findIndex((kv, at) => kv.modRevision !== expected[at].modRevision);
       assert.deepEqual([kvs.length, wrongAt], [count, -1], `${count} values, ${sortOrder}`);
     }
+  }
+});
+
+Deno.test("a read of one key gives the same response at once as in steps", () => {
+  const prng = new Prng(1), store = new KvStore();
+  const key = () => utf8(prng.pick(["a", "b", "名字"]));
+  for (let round = 0; round < 500; round++) {
+    const value = new Uint8Array(prng.pick([0, 5, 5, 5, 300_000]));
+    store.apply(prng.chance(300) ? deleteRangeRequest({ key: key() }) : putRequest({ key: key(), value }));
+    const request = rangeRequest({
+      key: key(),
+      revision: prng.pick([0, 0, 0, -1, store.revision >> 1]),
+      limit: prng.below(2),
+      keysOnly: prng.chance(300),
+      countOnly: prng.chance(200),
+      minModRevision: prng.pick([0, 0, 0, store.revision]),
+    });
+
+    const [atOnce, inSteps] = [store.readAtOnce(request), store.range(request)];
+
+    assert.deepEqual(atOnce, inSteps);
+    assert.equal(storedPairsOf(atOnce) === null, storedPairsOf(inSteps) === null);
   }
 });
