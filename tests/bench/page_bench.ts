@@ -4,7 +4,11 @@
 
 import { mean } from "d3";
 import type { Page } from "playwright-core";
+import { utf8 } from "#core/base/bytes.ts";
+import type { KvStore } from "#core/member/kv/kv_store.ts";
+import { putRequest } from "#core/member/kv/requests.ts";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
+import { sampleSnapshot } from "../snapshot/sample_snapshot.ts";
 import { closeAll, visit } from "../support/browser.ts";
 import { frameTimes, quantile, waitInPage } from "./frame_times.ts";
 import { stepTime } from "./stepped_time.ts";
@@ -22,6 +26,7 @@ await longestLiveFrame();
 await framesAfterLongLoad();
 await scrubbing();
 await measuringAll();
+await openingSnapshot();
 await closeAll();
 
 /** From opening the page until running members are drawn. The intro then shows their election slowly. */
@@ -168,6 +173,36 @@ async function measuringAll(): Promise<void> {
     await page.locator("[data-simulation=finished]").waitFor({ timeout: 120_000 });
     report("sizing lab, all measured, s", (performance.now() - startedMs) / 1_000, "wanted: 20", 1);
   });
+}
+
+/** Ten times the size of a small Kubernetes cluster's snapshot: 200,000 keys in 100 MB. */
+async function openingSnapshot(): Promise<void> {
+  const path = Deno.makeTempFileSync({ suffix: ".db" }), value = new Uint8Array(400).fill(97);
+  const addKeys = (kv: KvStore) => {
+    for (let at = 0; at < 200_000; at++) {
+      kv.apply(putRequest({ key: utf8(`/registry/pods/default/web-${at}`), value }));
+    }
+  };
+  Deno.writeFileSync(path, sampleSnapshot(addKeys));
+  const untilFound = async (page: Page, count: number, act: () => Promise<void>) => {
+    const startedMs = performance.now();
+    await act();
+    await page.waitForFunction((count) => document.querySelector(`[data-found="${count}"]`), count);
+    return performance.now() - startedMs;
+  };
+  await visit("site", async (page, url) => {
+    await page.goto(`${url}#/snapshot`);
+    const input = page.locator("main input[type=file]");
+    await input.waitFor({ state: "attached" });
+    const openMs = await untilFound(page, 200_152, () => input.setInputFiles(path));
+    report("opening a snapshot of 100 MB, ms", openMs, "until its keys are listed");
+    const searchMs = await untilFound(
+      page,
+      111,
+      () => page.locator("main input[type=search]").fill("web-1999"),
+    );
+    report("searching its 200,000 keys, ms", searchMs, "111 found");
+  }).finally(() => Deno.removeSync(path));
 }
 
 async function openWith(page: Page, url: string, size: number): Promise<void> {
