@@ -13,9 +13,9 @@ const FILE = sampleSnapshot();
 
 const bufferOf = (bytes: Uint8Array) => bytes.slice().buffer as ArrayBuffer;
 
-Deno.test("a valid file is distinguished from a changed, cut or foreign one, and from one that can still be read", () => {
+async function checkVerdicts(): Promise<void> {
   const reader = new SnapshotReader();
-  const opened = reader.open(bufferOf(FILE), false);
+  const opened = await reader.open(bufferOf(FILE), false);
   assert.ok(opened.kind === "opened");
   assert.equal(opened.hash.kind, "matches");
   assert.equal(opened.keyCount, 152);
@@ -23,20 +23,32 @@ Deno.test("a valid file is distinguished from a changed, cut or foreign one, and
 
   const changed = FILE.slice();
   changed[changed.length - 1]! ^= 1;
-  const refused = reader.open(bufferOf(changed), false);
+  const refused = await reader.open(bufferOf(changed), false);
   assert.ok(refused.kind === "error" && refused.canSkipHash);
   assert.match(refused.why.text, /SHA-256 does not match/);
-  const anyway = reader.open(bufferOf(changed), true);
+  const anyway = await reader.open(bufferOf(changed), true);
   assert.ok(anyway.kind === "opened" && anyway.hash.kind === "differs");
 
-  const copied = reader.open(bufferOf(FILE.subarray(0, FILE.length - 32)), true);
+  const copied = await reader.open(bufferOf(FILE.subarray(0, FILE.length - 32)), true);
   assert.ok(copied.kind === "opened" && copied.hash.kind === "missing");
-  const cut = reader.open(bufferOf(FILE.subarray(0, FILE.length / 2)), false);
+  const cut = await reader.open(bufferOf(FILE.subarray(0, FILE.length / 2)), false);
   assert.ok(cut.kind === "error" && !cut.canSkipHash);
   assert.match(cut.why.text, /truncated/);
-  const none = reader.open(bufferOf(utf8("PNG and nothing else")), false);
+  const none = await reader.open(bufferOf(utf8("PNG and nothing else")), false);
   assert.ok(none.kind === "error" && !none.canSkipHash);
   assert.throws(() => reader.keys("", 0, 10), /no snapshot is open/);
+}
+
+Deno.test("a valid file is distinguished from a changed, cut or foreign one, and from one that can still be read", () =>
+  checkVerdicts());
+
+Deno.test("outside a secure context, which has no crypto.subtle, the verdicts are the same", async () => {
+  Object.defineProperty(crypto, "subtle", { value: undefined, configurable: true });
+  try {
+    await checkVerdicts();
+  } finally {
+    Reflect.deleteProperty(crypto, "subtle");
+  }
 });
 
 Deno.test("bytes are shown as text where they are text, and a character that is cut is left out", () => {

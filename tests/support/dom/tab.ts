@@ -3,6 +3,7 @@
 // of ../simulated_tab. Storage lasts until the tab is closed, so a test can reload.
 
 import { Buffer } from "node:buffer";
+import { createHash } from "node:crypto";
 import { compileFunction } from "node:vm";
 import { Storage } from "happy-dom";
 import { Prng } from "#core/base/prng.ts";
@@ -214,8 +215,11 @@ export class Tab {
   #chance(seed: number): Globals {
     const [values, uuids, fractions] = [new Prng(seed), new Prng(seed), new Prng(seed)];
     const getRandomValues = (array: Uint8Array) => array.set(array.map(() => values.nextUint32())) ?? array;
+    // The real digest ends on another thread, at no fixed moment of the virtual time.
+    const digest = async (name: string, bytes: Uint8Array) =>
+      Uint8Array.from(createHash(name.replace("-", "")).update(bytes).digest()).buffer;
     return {
-      crypto: { getRandomValues, randomUUID: () => `${uuids.nextUint32()}`, subtle: crypto.subtle },
+      crypto: { getRandomValues, randomUUID: () => `${uuids.nextUint32()}`, subtle: { digest } },
       Math: Object.create(Math, {
         ...Object.getOwnPropertyDescriptors(Math),
         random: { value: () => fractions.nextUint32() / 2 ** 32 },

@@ -75,7 +75,7 @@ export interface KeyHistory {
 }
 
 export interface SnapshotApi {
-  open(bytes: ArrayBuffer, skipHashCheck: boolean): SnapshotOpening;
+  open(bytes: ArrayBuffer, skipHashCheck: boolean): Promise<SnapshotOpening>;
   /** Keys that contain this text, in their order; `from` counts from 0. */
   keys(contains: string, from: number, count: number): KeyPage;
   /** The key's uncompacted history, newest first; `from` counts from 0. */

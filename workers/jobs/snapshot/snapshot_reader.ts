@@ -3,7 +3,6 @@
 
 import {
   type BackendState,
-  hashOfSnapshot,
   isInvalidFile,
   readSnapshotFile,
   restoredDisk,
@@ -15,6 +14,7 @@ import type { DiskOp } from "#core/base/disk.ts";
 import type { ClusterId } from "#core/base/ids.ts";
 import { rangeRequest } from "#core/member/kv/requests.ts";
 import type { MemberInfo } from "#core/member/io.ts";
+import { checkHash } from "./file_hash.ts";
 import { formatKey, formatValue } from "./shown_bytes.ts";
 import type {
   KeyHistory,
@@ -34,10 +34,11 @@ const ALL = { key: new Uint8Array([0]), rangeEnd: new Uint8Array([0]) };
 export class SnapshotReader implements SnapshotApi {
   #state: BackendState | null = null;
 
-  open(buffer: ArrayBuffer, skipHashCheck: boolean): SnapshotOpening {
+  async open(buffer: ArrayBuffer, skipHashCheck: boolean): Promise<SnapshotOpening> {
     this.#state = null;
     const bytes = new Uint8Array(buffer);
-    const state = readSnapshotFile(bytes, { skipHashCheck });
+    const { hash, newSha256 } = await checkHash(bytes);
+    const state = readSnapshotFile(bytes, { skipHashCheck, newSha256 });
     if (isInvalidFile(state)) {
       const canSkipHash = !skipHashCheck && !isInvalidFile(readSnapshotFile(bytes, { skipHashCheck: true }));
       return { kind: "error", why: state.why, canSkipHash };
@@ -49,7 +50,7 @@ export class SnapshotReader implements SnapshotApi {
     return {
       kind: "opened",
       status,
-      hash: hashOfSnapshot(bytes),
+      hash,
       compactRevision: kv.compactRevision,
       applied: state.applied,
       keyCount: kv.keyCount,
@@ -72,12 +73,14 @@ export class SnapshotReader implements SnapshotApi {
   }
 
   keys(contains: string, from: number, count: number): KeyPage {
-    const answer = this.#opened().kv.range(rangeRequest(ALL));
+    // Without a search, only the keys up to this page are needed, and the store counts the rest.
+    const limit = contains === "" ? from + count : 0;
+    const answer = this.#opened().kv.range(rangeRequest({ ...ALL, limit }));
     if (!("kvs" in answer)) return { total: 0, keys: [] };
     const wanted = utf8(contains);
     const found = answer.kvs.filter(({ key }) => containsBytes(key, wanted));
     return {
-      total: found.length,
+      total: contains === "" ? answer.count : found.length,
       keys: found.slice(from, from + count).map((kv): SnapshotKey => ({
         hex: toHex(kv.key),
         key: formatKey(kv.key, KEY_BYTES_MAX),
@@ -127,7 +130,9 @@ export class SnapshotReader implements SnapshotApi {
 
 function containsBytes(bytes: Uint8Array, wanted: Uint8Array): boolean {
   for (let at = 0; at + wanted.length <= bytes.length; at++) {
-    if (equalBytes(bytes.subarray(at, at + wanted.length), wanted)) return true;
+    let matched = 0;
+    while (matched < wanted.length && bytes[at + matched] === wanted[matched]) matched += 1;
+    if (matched === wanted.length) return true;
   }
   return false;
 }
