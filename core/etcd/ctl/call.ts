@@ -75,7 +75,8 @@ export function* printAs(
 ): CtlRun<void> {
   const form = forms[format];
   if (form === undefined) throw new CtlFailure(`${format} not supported as output format`, EXIT.badFeature);
-  const lines = [form()].flat();
+  const printed = form();
+  const lines = typeof printed === "string" ? [printed] : printed;
   if (lines.length > 0) yield* print(lines.join("\n"));
 }
 

@@ -11,7 +11,7 @@ const RAW_BYTE_FROM = 0xdc00;
 /** The first bytes of UTF-8 characters, by the characters' lengths. */
 const LEADING_BITS = [0, 0, 0xc0, 0xe0, 0xf0];
 /** A function takes only so many arguments. */
-const PIECE_UNITS_MAX = 8_192;
+const PIECE_BYTES_MAX = 8_192;
 /** Characters that mean themselves, within quotes or not. */
 const PLAIN = /[^\\'"$# \t]+/y;
 /** As `shellWord` writes it. */
@@ -56,15 +56,21 @@ export function wordOfBytes(bytes: Uint8Array): string {
   // A string that grows by single characters keeps an object for each, so this one grows by pieces.
   let word = "";
   for (let at = 0; at < bytes.length;) {
-    const units: number[] = [];
-    while (at < bytes.length && units.length < PIECE_UNITS_MAX) {
+    const end = Math.min(at + PIECE_BYTES_MAX, bytes.length);
+    const units = new Array<number>(end - at);
+    let count = 0;
+    while (at < end) {
       const code = codePointAt(bytes, at);
-      if (code === null) units.push(RAW_BYTE_FROM + bytes[at]!);
-      else if (code <= 0xffff) units.push(code);
-      else units.push(0xd800 + ((code - 0x10000) >> 10), 0xdc00 + (code & 0x3ff));
+      if (code === null) units[count++] = RAW_BYTE_FROM + bytes[at]!;
+      else if (code <= 0xffff) units[count++] = code;
+      else {
+        units[count++] = 0xd800 + ((code - 0x10000) >> 10);
+        units[count++] = 0xdc00 + (code & 0x3ff);
+      }
       at += code === null ? 1 : utf8Length(code);
     }
-    word += String.fromCharCode(...units);
+    units.length = count;
+    word += String.fromCharCode.apply(null, units);
   }
   return word;
 }
