@@ -27,6 +27,7 @@ await framesAfterLongLoad();
 await scrubbing();
 await measuringAll();
 await openingSnapshot();
+await medianOf("100 crashes of 9 members, ms", () => hundredCrashesMs());
 await closeAll();
 
 /** From opening the page until running members are drawn. The intro then shows their election slowly. */
@@ -203,6 +204,20 @@ async function openingSnapshot(): Promise<void> {
     );
     report("searching its 200,000 keys, ms", searchMs, "111 found");
   }).finally(() => Deno.removeSync(path));
+}
+
+/** From the press until the last figure, with the start of the worker. */
+function hundredCrashesMs(): Promise<number> {
+  return visit("site", async (page, url) => {
+    await page.goto(`${url}#/run?n=9&s=7`);
+    await page.locator("[data-tool=timing]").click();
+    const button = page.getByRole("button", { name: "Crash the leader 100 times" });
+    await button.waitFor();
+    const startedMs = performance.now();
+    await button.click();
+    await page.waitForFunction(() => document.body.textContent!.includes("In a minute with no crash"));
+    return performance.now() - startedMs;
+  });
 }
 
 async function openWith(page: Page, url: string, size: number): Promise<void> {
