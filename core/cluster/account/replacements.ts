@@ -76,10 +76,12 @@ export class Replacements {
     const judged = this.#ended.filter(({ hasSteppedDown }) => hasSteppedDown);
     const failures = judged.flatMap((reign) => failureOf(reign, traffic) ?? []);
     const ofKind = (kind: HeartbeatFailure["kind"]) => failures.filter((one) => one.kind === kind);
-    const kind = prevailingKind({ late: ofKind("late").length, lost: ofKind("lost").length }, judged.length);
-    if (kind === null) return null;
-    const cases = ofKind(kind).sort((a, b) => b.waitedMs - a.waitedMs);
-    return cases.find(({ tookMs }) => tookMs !== null) ?? cases[0]!;
+    const [lateCount, lostCount] = [ofKind("late").length, ofKind("lost").length];
+    if (prevailingKind({ either: failures.length }, judged.length) === null) return null;
+    const isMixed = prevailingKind({ late: lateCount, lost: lostCount }, judged.length) === null;
+    const cases = ofKind(lateCount >= lostCount ? "late" : "lost").sort((a, b) => b.waitedMs - a.waitedMs);
+    const example = cases.find(({ tookMs }) => tookMs !== null) ?? cases[0]!;
+    return isMixed ? { ...example, isMixed } : example;
   }
 
   #reignOf(term: Term): Reign | undefined {
@@ -112,7 +114,7 @@ function failureOf(
     kind === "arrived" && to === member && atMs > toMs
   );
   const firstMs = Math.min(...arrivals.map(({ atMs }) => atMs));
-  // Later ones were lost, so it cannot be told when the next would have come.
-  if (lost.some((one) => toMs < dueMs(one) && dueMs(one) < firstMs)) return null;
-  return { kind: "late", ...wait, tookMs: arrivals.length > 0 ? Math.round(firstMs - fromMs) : null };
+  // If a later one was lost, it cannot be told when the next would have come.
+  const isNextKnown = arrivals.length > 0 && !lost.some((one) => toMs < dueMs(one) && dueMs(one) < firstMs);
+  return { kind: "late", ...wait, tookMs: isNextKnown ? Math.round(firstMs - fromMs) : null };
 }

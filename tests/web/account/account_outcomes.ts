@@ -124,6 +124,7 @@ export const OUTCOMES: { readonly [One in Outcome as One["kind"]]: readonly Omit
     { ...STORM, cause: { kind: "late", isReply: false, waitedMs: 216, tookMs: 230 } },
     { ...STORM, cause: { kind: "late", isReply: true, waitedMs: 180, tookMs: null } },
     { ...STORM, cause: { kind: "lost", isReply: false, waitedMs: 301, tookMs: null } },
+    { ...STORM, cause: { kind: "late", isReply: false, waitedMs: 216, tookMs: 600, isMixed: true } },
     { ...STORM, cause: null },
   ],
   leads: [{ member: A, term: 3, parts: [], leaderless: null }, {

@@ -38,6 +38,26 @@ Deno.test("so do they after a change of the whole cluster's timing", () => {
   assert.deepEqual(causes.filter((claim) => !checked.has(claim)), [], "claims that no run made");
 });
 
+Deno.test("with loss and a slow heartbeat together, leaders that do not last have a cause", () => {
+  const lossAndSlowHeartbeat = ({ act }: Scene) =>
+    act([{ kind: "timing", settings: { heartbeatTicks: 20, lossPerMille: 200 } }]);
+  for (let seed = 1; seed <= 6; seed++) {
+    const { run, builder } = new AccountedRun({ seed, size: 5, rules: "textbook", behaviour: BEHAVIOUR });
+    run.advanceTo(1_000);
+    run.act({ kind: "crash", member: run.sim.leader()! });
+    run.act({ kind: "timing", settings: { roundTripMs: 80, lossPerMille: 100, heartbeatTicks: 20 } });
+
+    run.advanceTo(15_000);
+
+    const storms = builder.account.storms.filter(({ atMs, storm }) =>
+      atMs > 8_000 && storm?.kind === "replacedLeaders"
+    );
+    assert.deepEqual(storms.filter(({ storm }) => storm.cause === null), [], `seed ${seed}`);
+    assert.equal(stormAt(builder.account.storms, Infinity).kind, "replacedLeaders");
+    checkRun(seed, new Set(), [lossAndSlowHeartbeat]);
+  }
+});
+
 function checkRun(seed: number, checked: Set<string>, troubles: readonly ((scene: Scene) => void)[]): void {
   const prng = new Prng(seed), wire = new Wire(), oracle = new TimingOracle(wire, checked);
   const trouble = troubles[seed % troubles.length]!;

@@ -29,9 +29,10 @@ const FAILURES: Readonly<Record<ElectionFailure["kind"], { present: string; past
   behind: { present: "the candidates’ logs are behind", past: "the candidates’ logs were behind" },
 };
 
-const HEARTBEATS: Readonly<Record<HeartbeatFailure["kind"], { present: string; past: string }>> = {
+const HEARTBEATS: Readonly<Record<HeartbeatFailure["kind"] | "mixed", { present: string; past: string }>> = {
   late: { present: "heartbeats arrive too late", past: "heartbeats arrived too late" },
   lost: { present: "heartbeats get lost", past: "heartbeats were lost" },
+  mixed: { present: "heartbeats are late or lost", past: "heartbeats were late or lost" },
 };
 
 const LESSONS: Readonly<Record<ElectionFailure["kind"], string>> = {
@@ -43,7 +44,8 @@ const LESSONS: Readonly<Record<ElectionFailure["kind"], string>> = {
 
 function causeOf({ kind, cause }: StormCause, tense: "present" | "past"): string {
   if (cause === null) return "";
-  return `: ${(kind === "failedElections" ? FAILURES[cause.kind] : HEARTBEATS[cause.kind])[tense]}`;
+  if (kind === "failedElections") return `: ${FAILURES[cause.kind][tense]}`;
+  return `: ${HEARTBEATS[cause.isMixed ? "mixed" : cause.kind][tense]}`;
 }
 
 export function stormLine(storm: Storm, line: Line): Rich {

@@ -30,9 +30,10 @@ const FAILURES: Readonly<Record<ElectionFailure["kind"], string>> = {
   behind: "候选者的日志落后",
 };
 
-const HEARTBEATS: Readonly<Record<HeartbeatFailure["kind"], string>> = {
+const HEARTBEATS: Readonly<Record<HeartbeatFailure["kind"] | "mixed", string>> = {
   late: "心跳到得太晚",
   lost: "心跳在途中丢失",
+  mixed: "心跳迟到或丢失",
 };
 
 const LESSONS: Readonly<Record<ElectionFailure["kind"], string>> = {
@@ -44,7 +45,8 @@ const LESSONS: Readonly<Record<ElectionFailure["kind"], string>> = {
 
 function causeOf({ kind, cause }: StormCause): string {
   if (cause === null) return "";
-  return `：${B}${kind === "failedElections" ? FAILURES[cause.kind] : HEARTBEATS[cause.kind]}`;
+  if (kind === "failedElections") return `：${B}${FAILURES[cause.kind]}`;
+  return `：${B}${HEARTBEATS[cause.isMixed ? "mixed" : cause.kind]}`;
 }
 
 export function stormLine(storm: Storm, line: Line): Rich {
