@@ -68,6 +68,29 @@ Deno.test("an election counts for a whole minute, however many events follow it"
   assert.deepEqual(metersOf(busyMinute()).elections.map(({ term }) => term), [2]);
 });
 
+Deno.test("each term that begins is one election, as in Timing's quiet minute, whether or not it is won", () => {
+  const roles = [["a", "preCandidate", 1], ["a", "candidate", 2], ["b", "candidate", 2], [
+    "b",
+    "candidate",
+    3,
+  ], ["b", "leader", 3]];
+  const events = roles.map(([member, role, term], at) => ({
+    atMs: at,
+    member,
+    event: { kind: "role", role, term },
+  }));
+
+  const { elections } = measure({
+    ...new Recorder(),
+    events,
+    leaders: LEADERS,
+    operations: [],
+    nowMs: 1_000,
+  });
+
+  assert.deepEqual(elections.map(({ term, winner }) => [term, winner]), [[2, null], [3, "b"]]);
+});
+
 Deno.test("a new cluster's meters have no gaps from the one before", () => {
   const recorder = busyMinute();
 

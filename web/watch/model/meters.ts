@@ -16,11 +16,12 @@ export const METER_SECONDS = 60;
 /** One value a second, oldest first; null: unknown, or no leader. */
 export type Series = readonly (number | null)[];
 
+/** A term that has begun, whether or not it has a winner. Timing's quiet minute counts the same. */
 export interface Election {
   /** Seconds before now. */
   readonly ago: number;
-  readonly member: string;
   readonly term: number;
+  readonly winner: string | null;
 }
 
 export interface Meters {
@@ -95,11 +96,7 @@ export function measure(recorded: RecordedRun): Meters {
     messages: series(fromLeader.map(({ sentAtMs }) => [sentAtMs, 1] as const), dropped?.flights),
     bytes: series(fromLeader.map((one) => [one.sentAtMs, (one.sizeBytes ?? 0) / 1000]), dropped?.flights),
     syncs: series(syncs.map(({ atMs }) => [atMs, 1] as const), dropped?.events),
-    elections: recorded.events.flatMap(({ atMs, member, event }) =>
-      event.kind === "role" && event.role === "leader" && endMs - atMs <= METER_SECONDS * 1000
-        ? [{ ago: (endMs - atMs) / 1000, member: member ?? "", term: event.term }]
-        : []
-    ),
+    elections: electionsOf(recorded),
     outages,
   };
 }
@@ -112,8 +109,8 @@ export function hasCurves({ messages }: Meters): boolean {
   return messages.some((count, at) => count !== null && (messages[at + 1] ?? null) !== null);
 }
 
-/** Elections won in each second. */
-export function winsOf({ elections }: Meters): Series {
+/** The elections that began in each second. */
+export function electionCountsOf({ elections }: Meters): Series {
   return Array.from(
     { length: METER_SECONDS },
     (_, at) => elections.filter(({ ago }) => Math.floor(ago) === METER_SECONDS - 1 - at).length,
@@ -124,6 +121,17 @@ export function winsOf({ elections }: Meters): Series {
 export function latest(series: Series): number | null {
   for (let at = METER_SECONDS - 2; at >= 0; at--) if (series[at] !== null) return series[at]!;
   return null;
+}
+
+function electionsOf({ events, nowMs }: RecordedRun): readonly Election[] {
+  const byTerm = new Map<number, Election>();
+  for (const { atMs, member, event } of events) {
+    if (event.kind !== "role" || (event.role !== "candidate" && event.role !== "leader")) continue;
+    const { term } = event;
+    const begun = byTerm.get(term) ?? { ago: (nowMs - atMs) / 1000, term, winner: null };
+    byTerm.set(term, event.role === "leader" ? { ...begun, winner: member } : begun);
+  }
+  return [...byTerm.values()].filter(({ ago }) => ago <= METER_SECONDS);
 }
 
 function outagesOf({ leaders, nowMs }: RecordedRun): [number, number][] {

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Charts six metrics of the last minute. If the previous cluster had a different size, its curves are drawn
 // faintly for comparison.
-import { latest, type Meters, type Series, winsOf } from "#web/watch/model/meters.ts";
+import { electionCountsOf, latest, type Meters, type Series } from "#web/watch/model/meters.ts";
 import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { getSession } from "#web/watch/state/session.ts";
@@ -31,7 +31,8 @@ const shown = (series: Series, digits = 0): string => {
   const value = latest(series);
   return value === null ? "–" : value.toLocaleString("en", { maximumFractionDigits: digits });
 };
-const election = $derived(meters.elections[meters.elections.length - 1] ?? null);
+const won = $derived(meters.elections.filter(({ winner }) => winner !== null));
+const election = $derived(won.at(-1));
 const outage = $derived(meters.outages[meters.outages.length - 1] ?? null);
 const before = $derived(recorders.before);
 /** Returns the previous cluster's curve and latest value for a metric, if they were kept. */
@@ -87,9 +88,9 @@ const simple = (name: "writes" | "messages" | "bytes" | "syncs", unit: string, d
       title={text.elections}
       value={String(meters.elections.length)}
       unit={election
-        ? text.wins(memberNameOf(display.frame, election.member as MemberId), election.term)
+        ? text.wins(memberNameOf(display.frame, election.winner as MemberId), election.term, won.length)
         : text.minute}
-      lines={[line(winsOf(meters))]}
+      lines={[line(electionCountsOf(meters))]}
       ghost={null} />
   </div>
 </div>

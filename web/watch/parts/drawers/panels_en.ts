@@ -194,7 +194,7 @@ export const drawersPanelsEn = {
     syncs: "Disk syncs, all members",
     elections: "Elections",
     minute: "in the last minute",
-    wins: (name: string, term: number) => `latest: ${name}, term ${term}`,
+    wins: (name: string, term: number, count: number) => `${count} won, latest: ${name}, term ${term}`,
     noLeader: (seconds: number) => `no leader, ${seconds.toFixed(1)} s`,
     overlay: (size: number) => `Previous cluster of ${size}`,
     overlayOff: "Hide it",

@@ -179,7 +179,7 @@ export const drawersPanelsZh: typeof drawersPanelsEn = {
     syncs: "落盘次数，全体成员",
     elections: "选举",
     minute: "最近一分钟",
-    wins: (name, term) => `最近：${name}，任期 ${term}`,
+    wins: (name, term, count) => `${count} 次成功，最近：${name}，任期 ${term}`,
     noLeader: (seconds) => `没有领导者，${seconds.toFixed(1)} 秒`,
     overlay: (size) => `之前的 ${size} 个成员`,
     overlayOff: "不再叠加",
