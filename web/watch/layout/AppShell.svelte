@@ -1,6 +1,7 @@
 <script lang="ts">
 // The page from 800 px on: the top bar, a column of words beside the picture, the time bar and the drawers.
 import type { Snippet } from "svelte";
+import { MediaQuery } from "svelte/reactivity";
 import { getPage } from "#web/app/page.svelte.ts";
 import TopBarContent from "#web/shell/TopBarContent.svelte";
 import Notice from "#web/shell/Notice.svelte";
@@ -18,13 +19,19 @@ import WatchCentre from "./WatchCentre.svelte";
 let { lesson, source }: { readonly lesson?: Snippet; readonly source?: Source } = $props();
 
 const page = getPage();
-const { display, firstRun, monitor, panels, player, stageLock } = getSession();
-const { Drawer, DrawerTabs, TimeBar, WatchColumn } = $derived(afterIntro.parts);
+const { display, firstRun, monitor, panels, player, stageLock, stories } = getSession();
+const { Drawer, DrawerTabs, TimeBar, UnsavedRun, WatchColumn } = $derived(afterIntro.parts);
 const isIntro = $derived(firstRun.active && lesson === undefined);
 const hasDrawer = $derived(!isIntro && panels.drawers.length > 0);
 /** Two runs side by side need the column's width. */
 const isComparing = $derived(player.runs.beside !== null && !isIntro);
-const hasWatchColumn = $derived(!isIntro && (!isComparing || panels.inspectorOpen));
+/** Too small for the column beside the stage and the log, as a laptop at 150%. A phone in landscape is lower still. */
+const small = new MediaQuery("(max-width: 1099.9px) and (min-height: 420px) and (max-height: 619.9px)");
+/** A lesson, a story and a live view need their words beside the stage. */
+const isFolded = $derived(
+  small.current && !isIntro && !isComparing && !lesson && !source && !stories.current,
+);
+const hasWatchColumn = $derived(!isIntro && !isFolded && (!isComparing || panels.inspectorOpen));
 /** A lesson that leaves out a rule explains what breaks. */
 const isFrozen = $derived(
   (monitor.invariants.broken ?? stageLock.overlay.outcome) != null && !(lesson && display.frame.plan.broken),
@@ -37,7 +44,9 @@ const isFrozen = $derived(
 {:else}<ClusterBar hasSwitch={lesson === undefined} />{/if}
 <div class="app columns" class:drawer={hasDrawer} class:taught={lesson !== undefined}>
   <div class="under">
-    <Boundary><Banners /></Boundary>
+    <Boundary>
+      <Banners />{#if isComparing}<UnsavedRun />{/if}
+    </Boundary>
   </div>
   <main class="main relative on-panel">
     {#if lesson || hasWatchColumn}
@@ -46,13 +55,13 @@ const isFrozen = $derived(
           {#if lesson}<div class="lesson-column region"><Boundary>{@render lesson()}</Boundary></div>{/if}
           {#if hasWatchColumn}<Boundary><WatchColumn {source} /></Boundary>{/if}
         </div>
-        {#if !isComparing}<Notice isDocked />{/if}
+        {#if !isComparing}<UnsavedRun /><Notice isDocked />{/if}
       </div>
     {/if}
     {#if isComparing}<Lazy load={() => import("./ComparedStages.svelte")}>
         {#snippet children(ComparedStages)}<ComparedStages />{/snippet}
       </Lazy>
-    {:else}<WatchCentre {isIntro} {source} />{/if}
+    {:else}<WatchCentre {isIntro} {isFolded} {source} />{/if}
     {#if isFrozen}<Lazy load={() => import("../parts/playback/ViolationFreeze.svelte")}>
         {#snippet children(ViolationFreeze)}<ViolationFreeze />{/snippet}
       </Lazy>{/if}

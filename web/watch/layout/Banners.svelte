@@ -7,7 +7,7 @@ import LoadFailure from "#web/kit/LoadFailure.svelte";
 import { afterIntro } from "./after_intro.svelte.ts";
 
 const { display, sharing, stageLock } = getSession();
-const { StartOverAsk, UnsavedRun } = $derived(afterIntro.parts);
+const { StartOverAsk } = $derived(afterIntro.parts);
 const { banner } = $derived(stageLock.overlay);
 const failure = $derived(siteViewFailure(display.topology));
 </script>
@@ -29,5 +29,4 @@ const failure = $derived(siteViewFailure(display.topology));
     {#snippet children(VoterLists)}<VoterLists />{/snippet}
   </Lazy>
 {/if}
-<UnsavedRun />
 <StartOverAsk />

@@ -53,6 +53,7 @@ const {
   RulesPicker,
   ShareBox,
   StoryStep,
+  UnsavedRun,
 } = $derived(afterIntro.parts);
 const { router } = page;
 const text = $derived(page.text.phone);
@@ -238,7 +239,7 @@ const primary = $derived.by(() => {
     {/if}
   </main>
   {#if hasTiming}<LazyTiming />{/if}
-  <Notice isDocked />
+  <div class="foot"><UnsavedRun keepsRoom={hasTiming} /><Notice isDocked /></div>
   <footer
     class="columns middle bottom-bar"
     class:two-rows={isWatching && !isShort}
@@ -340,7 +341,7 @@ const primary = $derived.by(() => {
 .timed > :global(:is(.stage, .corner, .half)) {
   display: none;
 }
-.phone > :global(.notice) {
+.foot {
   grid-area: notice;
 }
 .phone > footer {
@@ -485,7 +486,12 @@ footer > :global(.transport) {
     bottom: 0;
     z-index: 2;
   }
-  .phone:has(> :global(.tabs)) > :global(.notice) {
+  .foot:has(> :global(.notice)) {
+    position: sticky;
+    bottom: 0;
+    z-index: 3;
+  }
+  .phone:has(> :global(.tabs)) > .foot {
     bottom: 54px;
   }
   :global(body:has(.phone)) {
@@ -510,10 +516,10 @@ footer > :global(.transport) {
     display: flex;
   }
   /* The time bar stretches the rows beside it, even if they are empty. */
-  .phone:not(:has(> :global(.notice))) .half {
+  .phone:not(:has(> .foot > :global(*))) .half {
     grid-row-end: tabs-start;
   }
-  .phone:not(:has(> :global(:is(.notice, .tabs)))) .half {
+  .phone:not(:has(> .foot > :global(*), > :global(.tabs))) .half {
     grid-row-end: -1;
   }
   /* A banner would leave the stage too little height. */

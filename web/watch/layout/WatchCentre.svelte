@@ -10,8 +10,14 @@ import Stage from "../parts/stage/Stage.svelte";
 import { afterIntro } from "./after_intro.svelte.ts";
 import type { Source } from "./source.ts";
 
-/** The intro shows the stage alone. */
-let { isIntro, source }: { readonly isIntro: boolean; readonly source?: Source | undefined } = $props();
+interface Props {
+  /** The intro shows the stage alone. */
+  readonly isIntro: boolean;
+  /** The window has no column of words. A button shows them in the log's place. */
+  readonly isFolded: boolean;
+  readonly source?: Source | undefined;
+}
+let { isIntro, isFolded, source }: Props = $props();
 
 /** In CSS pixels: the width for the stage and the log side by side, and the height for a stage with labels. */
 const SIDE_BY_SIDE_WIDTH_MIN = 700;
@@ -23,7 +29,7 @@ const TIMING_HEIGHT = 420;
 
 const page = getPage();
 const { display, panels, stories } = getSession();
-const { ActionBar, Headline, LazyTiming, LegendButton, LogMatrix } = $derived(afterIntro.parts);
+const { ActionBar, FoldedColumn, Headline, LazyTiming, LegendButton, LogMatrix } = $derived(afterIntro.parts);
 const allControls = $derived(page.settings.allControls && !source);
 const hasTiming = $derived(panels.timingOpen && display.canSetTiming && !stories.current);
 let width = $state(0);
@@ -41,13 +47,18 @@ const form = $derived.by((): StageForm => {
 });
 </script>
 
+{#snippet logOrTiming()}
+  {#if hasTiming}<LazyTiming />{:else}<LogMatrix showsCounts={allControls && form !== "strip"} />{/if}
+{/snippet}
+
 <div
   class="centre region"
   class:intro={isIntro}
   class:stacked={form === "tablet"}
   class:small={isLow || width < LARGE_HEADLINE_WIDTH_MIN}
   class:flat={isFlat}
-  class:low={isLow}
+  class:folded={isFolded}
+  class:low={isLow && !isFolded}
   class:timed={hasTiming && !isTall}
   class:sited={siteViewFor(display.topology) !== null}
   style:--log-height="{hasTiming && isTall
@@ -74,7 +85,8 @@ const form = $derived.by((): StageForm => {
   {#if !isIntro}
     {#if !stories.current && !display.isOnlyWatched}<Boundary><ActionBar /></Boundary>{/if}
     <Boundary>
-      {#if hasTiming}<LazyTiming />{:else}<LogMatrix showsCounts={allControls && form !== "strip"} />{/if}
+      {#if isFolded}<FoldedColumn {hasTiming}>{@render logOrTiming()}</FoldedColumn>
+      {:else}{@render logOrTiming()}{/if}
     </Boundary>
   {/if}
 </div>
@@ -105,6 +117,13 @@ const form = $derived.by((): StageForm => {
     "log log" var(--log-height) "legend legend" auto / minmax(0, 1fr) 330px;
   overflow-y: auto;
 }
+/* The stage has the height of the headline too. */
+.folded {
+  grid-template:
+    "stage stage state" auto "stage stage log" minmax(0, 1fr)
+    "stage stage foot" auto "fold actions actions" auto
+    / auto minmax(0, 1fr) 50%;
+}
 .small {
   --headline-size: var(--t-lead);
   --sides-size: var(--t-lead);
@@ -125,6 +144,10 @@ const form = $derived.by((): StageForm => {
 }
 .small .state {
   padding-top: var(--s-6);
+}
+.folded .state {
+  --sides-size: var(--t-lg);
+  padding-left: var(--s-12);
 }
 .flat .state {
   --sides-size: var(--t-lg);
@@ -166,9 +189,10 @@ const form = $derived.by((): StageForm => {
     "state state" auto "stage log" minmax(150px, 1fr) "actions actions" auto / minmax(0, 1fr)
     340px;
 }
+/* However low the window is, both rows of buttons end above the stage. */
 .flat.timed {
   grid-template-areas: "log state" "log actions" "stage stage" "legend legend";
-  grid-template-rows: 120px calc(100% - 120px) 240px auto;
+  grid-template-rows: 120px max(100% - 120px, 108px) 240px auto;
 }
 .centre > :global(.actions) {
   grid-area: actions;

@@ -9,6 +9,7 @@ import ChapterBar from "../parts/account/ChapterBar.svelte";
 import Drawer from "../parts/drawers/Drawer.svelte";
 import DrawerTabs from "./DrawerTabs.svelte";
 import EventTrack from "../parts/playback/EventTrack.svelte";
+import FoldedColumn from "./FoldedColumn.svelte";
 import Headline from "../parts/headline/Headline.svelte";
 import OtherRuns from "../parts/share/OtherRuns.svelte";
 import LazyPanel from "../parts/inspector/LazyPanel.svelte";
@@ -38,6 +39,7 @@ export default {
   Drawer,
   DrawerTabs,
   EventTrack,
+  FoldedColumn,
   Headline,
   OtherRuns,
   LazyPanel,

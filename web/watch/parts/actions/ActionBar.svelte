@@ -168,7 +168,7 @@ span {
 }
 .btn {
   flex: auto;
-  height: max(38px, var(--hit));
+  height: var(--action-height, max(38px, var(--hit)));
   border-radius: var(--r-md);
   font-size: var(--t-md);
   font-weight: var(--w-bold);
