@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// What only a browser shows of the Timing panel: drags, the focus, a real worker, and its fit on a phone.
+// What only a browser shows of Timing and its hundred crashes: drags, the focus, a real worker, and small windows.
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
@@ -66,11 +66,11 @@ browserTest("by keys alone: open, step, crash, stop and close", "blank", async (
   // Hopeless, and with so many heartbeats that it takes seconds.
   await page.evaluate(() => flotilla.timing({ heartbeatMs: 30, electionMs: [6_000, 6_000] }));
   await page.getByRole("button", { name: "Crash the leader 100 times" }).press("Enter");
-  await page.locator("[data-experiment=running] svg > *").first().waitFor({ state: "attached" });
-  await expect(page.getByRole("button", { name: "Stop", exact: true })).toBeFocused();
-  await page.keyboard.press("Enter");
+  await page.locator("[data-result=running] .cross").first().waitFor({ state: "attached" });
+  await page.getByRole("button", { name: "Stop", exact: true }).press("Enter");
 
-  await page.locator(PANEL).getByText(/Stopped after \d\d? crash/).waitFor();
+  await expect(slider(page, "Heartbeat")).toHaveAttribute("aria-valuetext", "30 ms");
+  await expect(page.getByRole("link", { name: "Show the last results" })).toHaveCount(0);
   assert.deepEqual(await violationsOf(page, PANEL), []);
   await page.keyboard.press("Escape");
   await expect(page.locator(PANEL)).toHaveCount(0);
@@ -81,7 +81,7 @@ for (
   const [width, height, locale] of [[320, 568, "zh-CN"], [390, 844, "en-US"], [844, 390, "en-US"]] as const
 ) {
   browserTest(
-    `at ${width}×${height}, seven buttons and the panel fit`,
+    `at ${width}×${height}, seven buttons, the panel and its result fit`,
     "blank",
     async ({ url, complaints }) => {
       await using context = await newVisitor({ viewport: { width, height }, hasTouch: true, locale });
@@ -99,11 +99,82 @@ for (
       await page.locator("[data-tool=timing]").tap();
       await page.locator(PANEL).waitFor();
       assert.deepEqual(await page.evaluate(coveredControls), []);
-      await page.locator(`${PANEL} .start button`).tap();
-      await page.locator("[data-experiment=latest]").waitFor();
-
       assert.equal(await page.locator(PANEL).evaluate((panel) => panel.scrollWidth - panel.clientWidth), 0);
       assert.deepEqual(await violationsOf(page, PANEL), []);
+      await page.locator(`${PANEL} .start button`).tap();
+      await page.locator("[data-result=complete]").waitFor();
+
+      assert.equal(await page.locator("main").evaluate((main) => main.scrollWidth - main.clientWidth), 0);
+      assert.deepEqual(await violationsOf(page, "main"), []);
+    },
+  );
+}
+
+browserTest(
+  "a press beside a dot plays its crash, and Back returns to that dot",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/watch/crashes?n=5&timeouts=150-180&seed=101&v=6`);
+    await expect(page.locator("[data-finding]")).toHaveText(/182 ms.*358 ms or more.*31 of 100/s);
+    const { x, y, width } = (await page.locator("circle.moreTerms").last().boundingBox())!;
+
+    await page.mouse.click(x + width + 5, y);
+    await page.getByRole("link", { name: "Play it in Watch" }).click();
+    await expect(page.locator("[data-played]")).toHaveText(/Crash 80: 577 ms, 3 terms/);
+    await page.goBack();
+
+    await expect(page.getByRole("slider")).toHaveAttribute("aria-valuetext", "Crash 80: 577 ms, 3 terms");
+  },
+);
+
+browserTest(
+  "at 150%, the list folds, and the cluster is no smaller on the screen",
+  "blank",
+  async ({ page, url }) => {
+    const clusterHeight = () =>
+      page.locator(".stage [data-member]").evaluateAll((members) => {
+        const boxes = members.map((one) => one.querySelector("circle")!.getBoundingClientRect());
+        return Math.max(...boxes.map(({ bottom }) => bottom)) - Math.min(...boxes.map(({ top }) => top));
+      });
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await openPaused(page, `${url}#/run?s=1&n=5`);
+    const usualHeight = await clusterHeight();
+
+    await page.setViewportSize({ width: 853, height: 480 });
+    await page.getByRole("button", { name: "What happened" }).click();
+
+    await accountOf(page).waitFor();
+    assert(1.5 * await clusterHeight() >= usualHeight, `${await clusterHeight()} and ${usualHeight} px`);
+  },
+);
+
+for (const [width, height] of [[390, 664], [802, 293]] as const) {
+  browserTest(
+    `at ${width}×${height}, the first change moves no control, and every button can be reached`,
+    "blank",
+    async ({ url, complaints }) => {
+      await using context = await newVisitor({ viewport: { width, height }, hasTouch: true });
+      const page = await context.newPage();
+      listenForComplaints(page, complaints);
+      await page.goto(`${url}#/watch/timing`);
+      const more = page.getByRole("button", { name: "Lose more messages" });
+      await more.scrollIntoViewIfNeeded();
+      const boxesOf = () => Promise.all([more, page.locator(PANEL)].map((one) => one.boundingBox()));
+      const before = await boxesOf();
+
+      await more.tap();
+      await page.locator("[data-unsaved]").waitFor();
+
+      assert.deepEqual(await boxesOf(), before);
+      const covered = await page.locator(`.actions button:visible, ${PANEL} button`).evaluateAll((buttons) =>
+        buttons.filter((button) => {
+          button.scrollIntoView({ block: "center" });
+          const { left, width, bottom } = button.getBoundingClientRect();
+          return !button.contains(document.elementFromPoint(left + width / 2, bottom - 2));
+        }).map((button) => button.textContent)
+      );
+      assert.deepEqual(covered, []);
     },
   );
 }

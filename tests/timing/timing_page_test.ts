@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// The Timing panel, from the default screen of Watch.
+// The Timing panel and its hundred crashes, from the default screen of Watch.
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
@@ -18,7 +18,9 @@ const slider = (page: Page, name: string) => page.getByRole("slider", { name, ex
 const field = (page: Page, name: string) => page.getByRole("textbox", { name });
 const timingOn = async (page: Page) =>
   JSON.parse(JSON.stringify(await page.evaluate(() => flotilla.timing())));
-const experiment = (page: Page, which: string) => page.locator(`[data-experiment=${which}]`);
+const findingOn = (page: Page) => page.locator("[data-finding]");
+const results = (page: Page) => page.locator("[data-result=complete]");
+const follow = (page: Page, name: string) => page.getByRole("link", { name }).click();
 const chaptersOn = async (page: Page) => (await accountOf(page).innerText()).match(/You [^\n]+?\./g) ?? [];
 
 async function openTiming(page: Page): Promise<void> {
@@ -34,7 +36,7 @@ async function type(page: Page, name: string, text: string): Promise<void> {
 
 async function crashHundredTimes(page: Page, finding: RegExp): Promise<void> {
   await press(page, "Crash the leader 100 times");
-  await expect(experiment(page, "latest")).toHaveText(finding);
+  await expect(findingOn(page)).toHaveText(finding);
 }
 
 const BREAKAGES = [
@@ -107,18 +109,38 @@ pageTest("U right after a step takes back that step, and no earlier action", "si
 pageTest("a typed value is taken, rounded or refused, and the panel says which", "site", async ({ page }) => {
   await openTiming(page);
 
+  await expect(panelOf(page).getByText(/etcd/)).toHaveCount(0);
   await type(page, "Round trip", "5 s");
   await panelOf(page).getByText("Type a number from 0 to 4000 ms, not “5 s”.").waitFor();
   assert.equal(await field(page, "Round trip").inputValue(), "24");
   assert.equal(await page.getByText("This is a simulated copy.").count(), 0);
   await type(page, "Heartbeat", "１００");
-  await panelOf(page).getByText("Rounded to 90 ms").waitFor();
+  await panelOf(page).getByText("“１００” was rounded to 90 ms").waitFor();
   await type(page, "Shortest election timeout", "1.5s");
   await accountOf(page).getByText(/You set the election timeout to 1500–1650 ms/).first().waitFor();
 
   assert.deepEqual(await timingOn(page), { ...USUAL, heartbeatMs: 90, electionMs: [1500, 1650] });
   assert.equal(await slider(page, "Heartbeat").getAttribute("max"), "2400");
   await panelOf(page).getByText("etcd has no such range").waitFor();
+});
+
+pageTest("a rounding is stated for as long as its value holds", "site", async ({ page }) => {
+  const remark = page.locator("[data-remark]");
+  await openTiming(page);
+
+  await type(page, "Shortest election timeout", "150");
+  await type(page, "Longest election timeout", "155");
+  await type(page, "Round trip", "30");
+  await expect(remark).toHaveText(/“155” was rounded to 150 ms.*So all timeouts are equal/);
+  await crashHundredTimes(page, /Timeouts: 150 ms/);
+  await expect(remark).toHaveText(/“155” was rounded/);
+  await follow(page, "Back to the cluster");
+  await panelOf(page).getByText("“155” was rounded").waitFor();
+  await press(page, "Presets");
+  await press(page, "Back to this cluster’s own values");
+
+  await expect(remark).toHaveCount(0);
+  await page.getByRole("button", { name: "Timing", exact: true }).waitFor();
 });
 
 pageTest(
@@ -148,7 +170,7 @@ pageTest(
 );
 
 pageTest(
-  "the hundred crashes are no chapter, and are compared with the ones before",
+  "results are compared in threes, and leave the visitor's cluster as it was",
   "site",
   async ({ page }) => {
     await openTiming(page);
@@ -156,25 +178,67 @@ pageTest(
 
     await crashHundredTimes(
       page,
-      /^A new leader after 2\d\d ms \(median\)\..*with no crash: 0 elections/s,
+      /^A new leader in 2\d\d ms \(median\)\. Slowest tenth: .*no crash: 0 elections/s,
     );
-    assert.deepEqual([await chaptersOn(page), await page.evaluate(() => flotilla.run().kind)], [[], "live"]);
+    await crashHundredTimes(page, /Seeds: 101–200\. \d+ of 100 crashes needed another term/);
     await type(page, "Round trip", "800");
-    await expect(experiment(page, "latest")).toHaveText(/^With a round trip of 24 ms: A new leader/);
     await crashHundredTimes(page, /^100 of 100 had no leader after 10 s.*60\.0 s without a leader/s);
-
-    await expect(experiment(page, "previous")).toHaveText(
-      /^Before, with a round trip of 24 ms: A new leader/,
-    );
-    await expect(experiment(page, "previous").locator("circle")).toHaveCount(100);
-    await expect(experiment(page, "latest").locator("path")).toHaveCount(100);
-    await page.evaluate(() => flotilla.pauseClock());
     await assertShown(heard, /100 of 100 had no leader after 10 s\. In a minute/);
-    await press(page, "Close Timing");
-    await press(page, "Timing (changed)");
-    await experiment(page, "previous").waitFor();
+    await expect(results(page).last().locator(".cross")).toHaveCount(100);
+    await type(page, "Round trip", "50");
+    await crashHundredTimes(page, /Round trip: 50 ms\. \d+ of 100/);
+
+    assert.match(page.url(), /#\/watch\/crashes\?n=3&rtt=24,800,50&seed=101&v=\d+$/);
+    await follow(page, "Back to the cluster");
+    await panelOf(page).getByText("In a minute with no crash: 0 elections.").waitFor();
+    assert.deepEqual([await chaptersOn(page), await timingOn(page)], [[], USUAL]);
+    assert.equal(await page.evaluate(() => flotilla.run().kind), "live");
   },
 );
+
+pageTest(
+  "the slowest dot plays its split votes, and Escape returns to it",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/watch/crashes?n=5&timeouts=150–180,150–300&seed=101&lang=en`);
+    await expect(results(page)).toHaveCount(2);
+    const [narrow, wide] = [0, 1].map((at) => page.getByRole("slider").nth(at));
+
+    await wide.press("ArrowUp");
+    await expect(findingOn(page)).toHaveText(/182 ms \(median\)\. Slowest tenth: 358 ms or more.*31 of 100/s);
+    await page.keyboard.press("End");
+    await page.keyboard.press("Enter");
+    await accountOf(page).getByText(/after 577 ms without a leader/).first().waitFor();
+    assert.match(await accountOf(page).innerText(), /a split vote/);
+    await page.keyboard.press("Escape");
+
+    await expect(narrow).toHaveAttribute("aria-valuetext", "Crash 80: 577 ms, 3 terms");
+  },
+);
+
+pageTest("work on a link is on the stage again after a played crash", "blank", async ({ page, url }) => {
+  await page.goto(`${url}#/run?n=5`);
+  await expect(headlineOf(page)).toHaveText(/is the leader/);
+  await press(page, "Write x=1");
+  await accountOf(page).getByText(/committed/).first().waitFor();
+  await press(page, "Timing");
+  await crashHundredTimes(page, /A new leader in/);
+  await page.getByRole("slider").press("Enter");
+  await follow(page, "Back to the 100 crashes");
+
+  await follow(page, "Back to the cluster");
+
+  await panelOf(page).waitFor();
+  await accountOf(page).getByText(/You wrote x=1/).first().waitFor();
+  await page.evaluate(() => flotilla.pauseClock());
+});
+
+pageTest("a bad value is named in place of the results", "blank", async ({ page, url }) => {
+  await page.goto(`${url}#/watch/crashes?timeouts=150-300,150-155`);
+
+  await expect(page.getByRole("alert")).toHaveText(/timeouts=150-155.*30 ms/s);
+  await expect(page.locator("[data-result]")).toHaveCount(0);
+});
 
 pageTest("presets lead back, and etcd's asks for a new cluster", "site", async ({ page }) => {
   await openTiming(page);
@@ -201,7 +265,9 @@ pageTest(
     await press(page, "Timing");
 
     await expect(panelOf(page)).toHaveText(/Longest round trip\s+Set by the sites\s+40 ms/);
-    await crashHundredTimes(page, /A new leader after/);
+    await crashHundredTimes(page, /A new leader in/);
+    assert.match(page.url(), /n=2\+2\+1&rtt=A-B=2,A-C=30,B-C=40&/);
+    await follow(page, "Back to the cluster");
     await press(page, "Set by the sites");
     await page.getByRole("dialog").waitFor();
     await page.evaluate(() => flotilla.pauseClock());
@@ -258,9 +324,16 @@ pageTest("on a phone, lesson 2's address opens the panel for a first visitor", {
   await page.goto(url + /\[Timing\]\((.+?)\)/.exec(lesson)![1]);
   await page.waitForFunction(() => globalThis.flotilla?.leader());
 
-  await crashHundredTimes(page, /A new leader after 2\d\d ms/);
-  await slider(page, "Longest election timeout").fill("180");
-  await crashHundredTimes(page, /A new leader after \d\.\d+ s.*had no leader after 6 s/s);
+  await crashHundredTimes(page, /A new leader in 2\d\d ms/);
+  await press(page, "Settings");
+  await type(page, "Longest election timeout", "180");
+  await crashHundredTimes(
+    page,
+    /A new leader in \d\.\d+ s.*Slowest tenth: no leader.*had no leader after 6 s/s,
+  );
 
-  await expect(experiment(page, "previous")).toHaveText(/^Before, with timeouts of 180 to 330 ms/);
+  await expect(results(page).first()).toHaveText(/Timeouts\s+180–330 ms/);
+  await follow(page, "Play the slowest crash");
+  await expect(page.locator("[data-played]")).toHaveText(/Crash \d+: no leader/);
+  await page.evaluate(() => flotilla.pauseClock());
 });

@@ -4,6 +4,7 @@ import { pages as extraPages } from "virtual:extra-pages";
 import { download } from "../base/download.ts";
 import { loadRunLink } from "../pages/run/load.ts";
 import type { LoadedPage, Part } from "../app/router.svelte.ts";
+import { isCrashesPlace } from "../addresses/crashes.ts";
 import type { OwnPageName, Place } from "../addresses/place.ts";
 import type { Session } from "../watch/state/session.ts";
 import Playground from "../watch/layout/Playground.svelte";
@@ -17,6 +18,10 @@ export interface PageModule {
 
 export async function loadPage(place: Place, session: Session): Promise<LoadedPage> {
   const { pageName, path, query } = place;
+  if (isCrashesPlace(place)) {
+    const { loadCrashes } = await download(() => import("../pages/timing/load.ts"));
+    return await loadCrashes(place, session);
+  }
   if (pageName === "playground") {
     if (!session.firstRun.active && !afterIntro.isSettled) await afterIntro.load();
     return {

@@ -3,6 +3,7 @@
 // frames.
 
 import { mount } from "svelte";
+import { isCrashesPlace } from "../addresses/crashes.ts";
 import App from "./App.svelte";
 import { installConsole } from "../watch/layout/console/console.ts";
 import { Page } from "../app/page.svelte.ts";
@@ -20,9 +21,11 @@ const SPLASH_MS_MAX = 2_000;
 export async function start(open: SessionOptions["open"]): Promise<void> {
   const page = new Page(new Settings(new URL(location.href), navigator.languages));
   const session = createSession(page, { open, isFirstVisit: storedSetting("seen") === null });
+  const { place } = page.router;
+  const showsOwn = place.pageName === "playground" && !isCrashesPlace(place);
   // The playground shows the reason if its cluster does not start.
-  const own = page.router.place.pageName === "playground" ? session.ownCluster.start().catch(() => {}) : null;
-  const canWait = own === null ? page.router.place.pageName !== "run" : session.firstRun.active;
+  const own = showsOwn ? session.ownCluster.start().catch(() => {}) : null;
+  const canWait = own === null ? place.pageName !== "run" : session.firstRun.active;
   const parts = canWait ? null : afterIntro.load();
   const patience = new Promise((resolve) => setTimeout(resolve, SPLASH_MS_MAX));
   await Promise.all([Promise.race([Promise.all([own, parts]), patience]), page.settings.ready]);

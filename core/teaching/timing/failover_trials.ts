@@ -4,6 +4,7 @@
 import type { MemberId } from "../../base/ids.ts";
 import { Prng } from "../../base/prng.ts";
 import { Failure } from "../../base/reason.ts";
+import type { SimAction, TimedAction } from "../../cluster/actions/actions.ts";
 import type { SimObserver } from "../../cluster/sim/sim_observer.ts";
 import type { SimSettings } from "../../cluster/sim/sim_settings.ts";
 import { Simulator } from "../../cluster/sim/simulator.ts";
@@ -38,17 +39,26 @@ export function failoverLimitMs({ settings, change }: TrialSetup): number {
 
 /** Crashes the leader of a new cluster, at a random moment between two heartbeats. */
 export function crashLeader(setup: TrialSetup, seed: number): Failover {
+  return recordCrash(setup, seed).failover;
+}
+
+/** The same, with the actions that replay it. */
+export function recordCrash(
+  setup: TrialSetup,
+  seed: number,
+): { readonly failover: Failover; readonly actions: readonly TimedAction[] } {
   const trial = new Trial(setup, seed);
-  const { sim } = trial;
-  if (!trial.settle()) return null;
+  const { sim, actions } = trial;
+  if (!trial.settle()) return { failover: null, actions };
   sim.runFor(new Prng(seed).fork().below(trial.heartbeatMs));
 
   // Where leaders do not last, the latest may have stepped down by now.
   const { member, term } = trial.latestLeader!;
-  sim.act({ kind: "crash", member });
+  trial.act({ kind: "crash", member });
   const crashedAtMs = sim.nowMs;
-  if (!sim.runUntil(() => trial.latestLeader!.term > term, failoverLimitMs(setup))) return null;
-  return { ms: sim.nowMs - crashedAtMs, termCount: trial.latestLeader!.term - term };
+  const isElected = sim.runUntil(() => trial.latestLeader!.term > term, failoverLimitMs(setup));
+  const failover = { ms: sim.nowMs - crashedAtMs, termCount: trial.latestLeader!.term - term };
+  return { failover: isElected ? failover : null, actions };
 }
 
 /** Leaves a new cluster alone for a minute, after its first election. */
@@ -72,13 +82,22 @@ class Trial implements SimObserver {
   /** The winner of the highest term that has had one. */
   latestLeader: { readonly member: MemberId; readonly term: number } | null = null;
   highestTerm = 0;
+  readonly actions: TimedAction[] = [];
   readonly #setup: TrialSetup;
 
   constructor(setup: TrialSetup, seed: number) {
     this.#setup = setup;
     this.sim = new Simulator({ ...setup.settings, seed }, [this]);
-    const refusal = this.sim.act({ kind: "timing", settings: setup.change ?? {} });
+    const { change = {} } = setup;
+    if (Object.keys(change).length > 0) this.act({ kind: "timing", settings: change });
+  }
+
+  act(action: SimAction): void {
+    // A replay acts after all events of the millisecond, so the trial does too.
+    this.sim.runFor(0);
+    const refusal = this.sim.act(action);
     if (refusal !== null) throw new Failure(refusal);
+    this.actions.push({ atMs: this.sim.nowMs, action });
   }
 
   get heartbeatMs(): number {
@@ -103,7 +122,7 @@ class Trial implements SimObserver {
     const voters = sim.ids.filter((id) => !sim.member(id).info.isLearner);
     // A member cannot campaign until its first entries are on its disk.
     sim.runFor(2 * diskDelayMsMax + 1);
-    sim.act({ kind: "elect", member: voters[seed % voters.length]! });
+    this.act({ kind: "elect", member: voters[seed % voters.length]! });
     if (!sim.runUntil(() => this.latestLeader !== null, failoverLimitMs(this.#setup))) return false;
     const roundTripMs = longestRoundTripMs(layout) ?? sim.timing.current.roundTripMs;
     sim.runFor(this.heartbeatMs + SETTLING_ROUND_TRIPS * (Math.ceil(roundTripMs) + 2 * diskDelayMsMax));

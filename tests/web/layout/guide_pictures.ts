@@ -2,6 +2,7 @@
 // The still pictures of the guides, for record_pictures.ts.
 
 import type { Browser, Locator, Page } from "playwright-core";
+import { crashesHash, TWO_RANGES_QUERY } from "#web/addresses/crashes.ts";
 import { pathOf } from "#workers/command/project.js";
 import { PageControl } from "#workers/tools/local_cluster/page_control.ts";
 import { viewOf } from "#workers/tools/local_cluster/view.ts";
@@ -72,16 +73,11 @@ export async function recordWatch(browser: Browser, url: string): Promise<void> 
 export async function recordTiming(browser: Browser, url: string): Promise<void> {
   for (const [query, suffix] of LANGUAGES) {
     const page = await newPage(browser, 800);
-    await page.goto(`${url}${query}#/run?s=1&n=5`);
-    await page.locator("[data-tool=timing]").click();
-    for (const roundTripMs of [24, 100]) {
-      await page.evaluate((change) => flotilla.timing(change), { roundTripMs });
-      await page.getByRole("button", { name: /100 (times|次)/ }).click();
-      await page.locator("[data-experiment=latest]", { hasText: /^A new leader|^[^：]*后选出新领导者/ })
-        .waitFor();
-    }
-    await page.mouse.move(0, 0);
-    await save(`timing${suffix}`, page.locator("[data-timing]"));
+    await page.goto(`${url}${query}${crashesHash(TWO_RANGES_QUERY)}`);
+    await page.locator("[data-result=complete]").nth(1).waitFor();
+    await page.getByRole("slider").first().press("End");
+    await page.getByRole("slider").first().blur();
+    await save(`timing${suffix}`, page.locator("main"));
     await page.close();
   }
 }

@@ -1,4 +1,4 @@
-// Runs the Timing panel's trials, so that the stage keeps moving.
+// Runs the Timing panel's trials, so that the page keeps responding.
 
 import "../../browser/polyfills.ts";
 import { settingsOf } from "#core/cluster/sim/sim_settings.ts";
@@ -9,7 +9,7 @@ import {
   type QuietMinute,
   watchQuietMinute,
 } from "#core/teaching/timing/failover_trials.ts";
-import type { TrialCluster } from "#core/teaching/timing/trial_cluster.ts";
+import { CRASH_COUNT, type Experiment, trialClusterOf } from "#core/teaching/timing/experiment.ts";
 import { serveJobs, withReports } from "../serve_jobs.ts";
 
 export interface TrialResults {
@@ -21,21 +21,19 @@ export interface TrialResults {
 
 export type TrialJobs = typeof JOBS;
 
-function* trials(
-  { plan, change }: TrialCluster,
-  seeds: readonly number[],
-): Generator<TrialResults, TrialResults> {
+function* trials(experiment: Experiment): Generator<TrialResults, TrialResults> {
+  const { plan, change } = trialClusterOf(experiment);
   const setup = { settings: settingsOf(plan), change };
   const failovers: Failover[] = [];
   const limitMs = failoverLimitMs(setup);
-  for (const seed of seeds) {
-    failovers.push(crashLeader(setup, seed));
+  for (let at = 0; at < CRASH_COUNT; at++) {
+    failovers.push(crashLeader(setup, experiment.seed + at));
     yield { failovers, limitMs };
   }
-  return { failovers, limitMs, quietMinute: watchQuietMinute(setup, seeds[0] ?? 0) };
+  return { failovers, limitMs, quietMinute: watchQuietMinute(setup, experiment.seed) };
 }
 
 const JOBS = {
-  runTrials: (cluster: TrialCluster, seeds: readonly number[]) => withReports(trials(cluster, seeds)),
+  runTrials: (experiment: Experiment) => withReports(trials(experiment)),
 };
 serveJobs(JOBS);

@@ -6,6 +6,7 @@ import { plannedTiming } from "#core/cluster/timing.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "#web/watch/state/session.ts";
 import type { Dials } from "./dials.svelte.ts";
+import { remarks } from "./remarks.svelte.ts";
 import { timingText } from "./text.ts";
 
 let { dials, onchoose }: { readonly dials: Dials; readonly onchoose: () => void } = $props();
@@ -20,6 +21,7 @@ const presetOf = (profile: ProfileName) =>
   timingInMs(plannedTiming({ ...plan, profile, limits: {} }), TIMING[profile].tickMs);
 
 function choose(profile: ProfileName): void {
+  if (profile === plan.profile) remarks.clear();
   if (profile !== plan.profile) proposal.propose({ profile });
   else if (dials.hasSites) void dials.apply({ ...presetOf(profile), roundTripMs: dials.settled.roundTripMs });
   else void dials.apply(presetOf(profile));
@@ -27,6 +29,7 @@ function choose(profile: ProfileName): void {
 }
 
 function reset(): void {
+  remarks.clear();
   void dials.apply(timingInMs(plannedTiming(plan), dials.tickMs));
   onchoose();
 }

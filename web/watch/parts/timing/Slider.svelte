@@ -1,6 +1,6 @@
 <script lang="ts">
 // One or two handles on the ruler. Each is a native slider, which is invisible and lies over its drawing.
-import { type DialRange, nearestIn } from "./typed_amount.ts";
+import { type DialRange, nearestIn } from "#core/teaching/timing/typed_amount.ts";
 
 interface Props {
   /** One for each handle. */

@@ -1,9 +1,11 @@
 <script lang="ts">
 // The whole cluster's timers and network, and an experiment that shows what they cost.
-import { onDestroy, tick } from "svelte";
-import { longestRoundTripMs } from "#core/teaching/timing/site_distance.ts";
+import { onDestroy } from "svelte";
+import { timingChangeOf } from "#core/cluster/frame/reading.ts";
 import { etcdTimersOf } from "#core/teaching/timing/etcd_timers.ts";
-import { trialClusterOf } from "#core/teaching/timing/trial_cluster.ts";
+import { CRASH_COUNT, experimentOn } from "#core/teaching/timing/experiment.ts";
+import { keyOf } from "#core/teaching/timing/experiment_address.ts";
+import { longestRoundTripMs } from "#core/teaching/timing/site_distance.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { closedByEscape } from "#web/kit/escape.ts";
 import { moveFocus, returnFocus } from "#web/kit/focus_keeper.ts";
@@ -11,14 +13,15 @@ import Icon from "#web/kit/Icon.svelte";
 import IconButton from "#web/kit/IconButton.svelte";
 import { shortcutKey } from "#web/kit/shortcuts.ts";
 import { getSession } from "#web/watch/state/session.ts";
+import { departure } from "./departure.ts";
+import { dialsOf } from "./dial_table.ts";
+import DialRemarks from "./DialRemarks.svelte";
 import { Dials } from "./dials.svelte.ts";
-import Failovers from "./Failovers.svelte";
 import Presets from "./Presets.svelte";
-import { BEYOND_WIDTH, MARKS, rulerMsFor } from "./ruler.ts";
-import { distinctSettings, summaryOf } from "./summary.ts";
+import { MARKS, rulerMsFor } from "./ruler.ts";
 import { timingText } from "./text.ts";
 import TimingDials from "./TimingDials.svelte";
-import { CRASH_COUNT, type Experiment, trials } from "./trials.svelte.ts";
+import { resultsHash, trials } from "./trials.svelte.ts";
 
 const page = getPage();
 const session = getSession();
@@ -28,39 +31,35 @@ const dials = new Dials(session);
 const headingId = $props.id();
 let showsPresets = $state(false);
 let presetsButton: HTMLElement | undefined = $state();
-let ruler: HTMLElement | undefined = $state();
-let trialsButton: HTMLElement | undefined = $state();
 
 const sitesMs = $derived(longestRoundTripMs(dials.frame.layout));
-const { latest, previous, isRunning } = $derived(trials);
+const hasRandomTimeouts = $derived(dials.frame.plan.broken !== "randomTimeouts");
+const table = $derived(dialsOf(dials.shown, { tickMs: dials.tickMs, hasRandomTimeouts, text }));
 const etcd = $derived(etcdTimersOf(dials.shown));
+const hasOwnTimers = $derived.by(() => {
+  const { heartbeatTicks, electionTicks } = timingChangeOf(dials.frame) ?? {};
+  return heartbeatTicks === undefined && electionTicks === undefined;
+});
 /** It follows the cluster and not the hand, so it never changes during a drag. */
 const rulerMs = $derived.by(() => {
   const { roundTripMs, heartbeatMs, electionMs } = dials.settled;
-  const finished = [isRunning ? null : latest, previous].filter((one) => one !== null);
-  const mediansMs = finished.map(({ failovers }) => summaryOf(failovers).medianMs);
-  const fitMs = rulerMsFor([sitesMs ?? roundTripMs, heartbeatMs, ...electionMs], dials.tickMs);
-  // A still longer ruler would crowd the handles.
-  return Math.min(rulerMsFor([fitMs, ...mediansMs], dials.tickMs), 2 * fitMs);
+  return rulerMsFor([sitesMs ?? roundTripMs, heartbeatMs, ...electionMs], dials.tickMs);
+});
+/** Of the latest experiment with the settings on the dials. */
+const quietMinute = $derived.by(() => {
+  if (trials.finished.length === 0) return undefined;
+  const shown = { ...experimentOn(dials.frame), ...dials.shown };
+  const same = trials.finished.findLast((one) => keyOf(one) === keyOf({ ...shown, seed: one.seed }));
+  return same && trials.resultsOf(same).quietMinute;
 });
 
-function settingsOf({ cluster }: Experiment, other: Experiment | null = null): readonly string[] {
-  return distinctSettings(
-    cluster,
-    [trialClusterOf(dials.frame), ...(other ? [other.cluster] : [])],
-    text.settings,
-  );
-}
-
-async function runTrials(): Promise<void> {
+/** New settings keep the seeds of the latest experiment, so only the settings differ. */
+async function startExperiment(): Promise<void> {
+  const { scope } = page.router;
   await dials.apply();
-  await Promise.all([trials.run(trialClusterOf(dials.frame)), tick().then(revealResults)]);
-}
-
-/** As much of the results as fits, while Stop stays in sight. */
-function revealResults(): void {
-  ruler?.lastElementChild?.scrollIntoView({ block: "nearest" });
-  trialsButton?.scrollIntoView({ block: "nearest" });
+  const seed = trials.finished.at(-1)?.seed ?? 1;
+  departure.note(session);
+  scope.go(resultsHash(trials.with({ ...experimentOn(dials.frame), seed })));
 }
 
 /** A shortcut such as X or U must find the change made. */
@@ -93,7 +92,6 @@ onDestroy(() => void dials.apply());
 
 <section
   class="timing-panel scrolls relative on-panel"
-  style:--beyond="{BEYOND_WIDTH}px"
   aria-labelledby={headingId}
   data-timing
   {@attach closedByEscape(() => (showsPresets ? closePresets() : close()))}>
@@ -110,54 +108,39 @@ onDestroy(() => void dials.apply());
     <IconButton icon="close" label={text.close} onclick={close} />
   </header>
   {#if showsPresets}<Presets {dials} onchoose={closePresets} />{/if}
-  <div class="ruler relative" bind:this={ruler}>
+  <div class="ruler relative">
     {#each MARKS as share (share)}<i class="mark" style:left="{100 * share}%"></i>{/each}
-    <TimingDials {dials} {rulerMs} {sitesMs} />
-    <div class="start hstack wrap gap-12 mt-4">
-      <button
-        type="button"
-        class="btn no-shrink"
-        class:primary={!isRunning}
-        bind:this={trialsButton}
-        onclick={() => (isRunning ? trials.stop() : page.act(runTrials()))}>
-        {isRunning ? text.stop : text.start(CRASH_COUNT)}
-      </button>
-      {#if isRunning}
-        <progress
-          class="grow"
-          value={latest?.failovers.length}
-          max={CRASH_COUNT}
-          aria-label={text.start(CRASH_COUNT)}></progress>
-      {:else}<p class="small-label">{text.fromHealthy}</p>{/if}
-    </div>
-    {#if latest}
-      <Failovers
-        experiment={latest}
-        {rulerMs}
-        settings={settingsOf(latest)}
-        state={isRunning ? "running" : "latest"} />
-    {/if}
-    {#if previous}
-      <Failovers experiment={previous} {rulerMs} settings={settingsOf(previous, latest)} state="previous" />
-    {/if}
+    <TimingDials {dials} {table} {rulerMs} {sitesMs} />
   </div>
-  <div class="axis small-label nowrap on-panel" aria-hidden="true">
+  <div class="axis relative small-label nowrap" aria-hidden="true">
     {#each MARKS as share (share)}
-      <span class:last={share === 1} style:left="{100 * share}%">
-        {share === 0 ? text.ms(0) : share * rulerMs}
-      </span>
+      <span style:left="{100 * share}%">{share === 0 ? text.ms(0) : share * rulerMs}</span>
     {/each}
-    {#if latest}<span class="later">{text.later}</span>{/if}
   </div>
-  <p class="small-label mt-4 mb-8">
-    {#if etcd.kind === "flags"}{text.etcd.flags} <code class="mono">{etcd.flags}</code>
-    {:else}{text.etcd[etcd.kind]}{/if}
-  </p>
+  <div class="start hstack wrap gap-12 mt-4">
+    <button type="button" class="btn primary no-shrink" data-once onclick={() => page.act(startExperiment())}>
+      {text.start(CRASH_COUNT)}
+    </button>
+    <p class="small-label">{text.fromHealthy}</p>
+  </div>
+  <div class="remarks on-panel mt-4"><DialRemarks {table} /></div>
+  <div class="small-label vstack gap-4 mb-8">
+    {#if etcd.kind === "flags"}<p>{text.etcd.flags} <code class="mono">{etcd.flags}</code></p>
+    {:else if !hasOwnTimers}<p>{text.etcd[etcd.kind]}</p>{/if}
+    {#if trials.finished.length > 0}
+      <p>
+        {quietMinute ? text.quietMinute(quietMinute) : ""}
+        <a href={resultsHash(trials.finished)} onclick={() => departure.note(session)}>
+          {text.lastResults}
+        </a>
+      </p>
+    {/if}
+  </div>
 </section>
 
 <style>
 .timing-panel {
-  padding: 0 var(--s-12) 0 var(--s-20);
+  padding: 0 var(--s-20);
   border: 1px solid var(--line-strong);
   border-radius: var(--r-lg);
   overflow-x: hidden;
@@ -167,12 +150,11 @@ header {
   position: sticky;
   top: 0;
   z-index: 3;
-  margin-left: calc(-1 * var(--s-20));
-  padding: var(--s-4) 0 var(--s-4) var(--s-20);
+  margin-inline: calc(-1 * var(--s-20));
+  padding: var(--s-4) var(--s-12) var(--s-4) var(--s-20);
 }
 .ruler {
   isolation: isolate;
-  margin-right: var(--beyond);
 }
 .mark {
   position: absolute;
@@ -181,22 +163,19 @@ header {
   border-left: 1px solid var(--line);
 }
 .start {
-  margin-right: calc(-1 * var(--beyond));
   row-gap: var(--s-2);
-}
-.start .btn {
-  min-width: 120px;
 }
 .start > :not(.btn) {
   flex: 1 1 140px;
 }
-.axis {
+/* Under the button, which must not move as a field loses the focus to it. A short panel keeps them in sight. */
+.remarks {
   position: sticky;
   bottom: 0;
   z-index: 3;
+}
+.axis {
   height: var(--lh-sm);
-  margin-right: var(--beyond);
-  box-shadow: var(--beyond) 0 var(--panel);
 }
 .axis span {
   position: absolute;
@@ -206,12 +185,8 @@ header {
 .axis span:first-child {
   translate: none;
 }
-.axis .last {
+.axis span:last-child {
   translate: -100%;
-}
-.axis .later {
-  right: calc(-1 * var(--beyond));
-  translate: none;
 }
 /* A phone in landscape has no room for a bar that stays. */
 @media (max-height: 619.9px) {
@@ -220,6 +195,10 @@ header {
   }
   .timing-panel {
     scroll-padding-top: 0;
+  }
+  .start .btn {
+    max-width: 100%;
+    white-space: normal;
   }
 }
 </style>

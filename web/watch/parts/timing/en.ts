@@ -2,8 +2,15 @@
 
 import type { TimingInMs } from "#core/cluster/actions/timing_changes.ts";
 import type { QuietMinute } from "#core/teaching/timing/failover_trials.ts";
+import type { DialRange } from "#core/teaching/timing/typed_amount.ts";
 import { duration } from "#web/watch/text/account/storm_en.ts";
-import type { DialRange } from "./typed_amount.ts";
+
+interface Rounding {
+  readonly typed: string;
+  readonly value: number;
+  readonly grain: number;
+  readonly unit: string;
+}
 
 const range = (min: number, max: number) => min === max ? `${min} ms` : `${min} to ${max} ms`;
 
@@ -25,8 +32,9 @@ export const timingEn = {
   inUnit: (label: string, unit: "ms" | "%") => `${label}, in ${unit === "ms" ? "milliseconds" : "percent"}`,
   refused: (typed: string, { min, max }: DialRange, unit: string) =>
     `Type a number from ${min} to ${max} ${unit}${typed.trim() && `, not “${typed}”`}.`,
-  rounded: (value: number, grain: number, unit: string) =>
-    `Rounded to ${value} ${unit}: this value moves in steps of ${grain} ${unit}.`,
+  rounded: (label: string, { typed, value, grain, unit }: Rounding) =>
+    `${label}: “${typed}” was rounded to ${value} ${unit}, as it moves in steps of ${grain} ${unit}.`,
+  nowEqual: "So all timeouts are equal.",
 
   presets: "Presets",
   presetNames: { teaching: "Short timeouts, easy to watch.", etcd: "etcd’s timeouts." },
@@ -37,36 +45,12 @@ export const timingEn = {
   reset: "Back to this cluster’s own values",
 
   start: (count: number) => `Crash the leader ${count} times`,
-  stop: "Stop",
   fromHealthy: "Each time in a healthy copy, without this run’s faults.",
-  progress: (count: number, of: number) => `${count} of ${of} crashes …`,
-  lead: (settings: string, isPrevious: boolean) =>
-    isPrevious ? `Before${settings && `, with ${settings}`}:` : settings && `With ${settings}:`,
-  median: (ms: number) => `A new leader after ${duration(ms)} (median).`,
-  mostlyNoLeader: (count: number, of: number, limitMs: number) =>
-    `${count} of ${of} had no leader after ${limitMs / 1000} s (×).`,
-  stopped: (count: number) => `Stopped after ${count} ${count === 1 ? "crash" : "crashes"}.`,
-  moreTerms: (count: number) => `${count} needed more than one term (○).`,
-  noLeader: (count: number, limitMs: number) => `${count} had no leader after ${limitMs / 1000} s (×).`,
-  noQuorum: "Without its leader, this cluster has no quorum.",
   quietMinute: ({ electionCount, leaderlessMs }: QuietMinute) =>
     `In a minute with no crash: ${electionCount} ${electionCount === 1 ? "election" : "elections"}${
       leaderlessMs === 0 ? "" : `, and ${duration(leaderlessMs)} without a leader`
     }.`,
-  later: "later",
-  settings: {
-    size: (sizes: string, learnerCount: number) =>
-      `${sizes} ${sizes === "1" ? "member" : "members"}${
-        learnerCount === 0 ? "" : ` (${learnerCount} not voting)`
-      }`,
-    rules: { etcd: "etcd’s rules", textbook: "textbook rules", paper: "the paper’s rules" },
-    withoutRule: (key: string) => ` without ${key}`,
-    roundTrip: (timesMs: readonly number[]) =>
-      `${timesMs.length > 1 ? "round trips" : "a round trip"} of ${timesMs.join("/")} ms`,
-    heartbeat: (ms: number) => `a heartbeat every ${ms} ms`,
-    timeouts: (min: number, max: number) => `timeouts of ${range(min, max)}`,
-    loss: (percent: number): string => percent === 0 ? "no loss" : `${percent}% loss`,
-  },
+  lastResults: "Show the last results",
 
   etcd: {
     flags: "In etcd:",

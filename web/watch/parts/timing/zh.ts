@@ -23,7 +23,9 @@ export const timingZh: TimingStrings = {
   inUnit: (label, unit) => `${label}（${unit === "ms" ? "毫秒" : "百分比"}）`,
   refused: (typed, { min, max }, unit) =>
     `请输入 ${min} 到 ${max} ${unit}之间的数${typed.trim() && `，“${typed}”不行`}。`,
-  rounded: (value, grain, unit) => `已取为 ${value} ${unit}：这个值以 ${grain} ${unit}为一档。`,
+  rounded: (label, { typed, value, grain, unit }) =>
+    `${label}以 ${grain} ${unit}为一档，所以“${typed}”已取为 ${value} ${unit}。`,
+  nowEqual: "现在所有超时都相同。",
 
   presets: "预设",
   presetNames: { teaching: "较短的超时，便于观看。", etcd: "etcd 的超时。" },
@@ -32,33 +34,12 @@ export const timingZh: TimingStrings = {
   reset: "恢复这个集群原来的值",
 
   start: (count) => `让领导者崩溃 ${count} 次`,
-  stop: "停止",
   fromHealthy: "每次都用一个健康的副本，不带当前的故障。",
-  progress: (count, of) => `已崩溃 ${count} 次，共 ${of} 次……`,
-  lead: (settings, isPrevious) =>
-    isPrevious ? `上一次${settings && `（${settings}）`}：` : settings && `当时的设置是${settings}：`,
-  median: (ms) => `${duration(ms).trim()}后选出新领导者（中位数）。`,
-  mostlyNoLeader: (count, of, limitMs) =>
-    `${of} 次里有 ${count} 次过了 ${limitMs / 1000} 秒仍没有领导者（×）。`,
-  stopped: (count) => `崩溃 ${count} 次后停止。`,
-  moreTerms: (count) => `${count} 次用了不止一个任期（○）。`,
-  noLeader: (count, limitMs) => `${count} 次过了 ${limitMs / 1000} 秒仍没有领导者（×）。`,
-  noQuorum: "这个集群少了领导者就凑不够法定人数。",
   quietMinute: ({ electionCount, leaderlessMs }) =>
     `没有崩溃的一分钟里：${electionCount} 次选举${
       leaderlessMs === 0 ? "" : `，有${duration(leaderlessMs)}没有领导者`
     }。`,
-  later: "更久",
-  settings: {
-    size: (sizes, learnerCount) =>
-      `成员 ${sizes} 个${learnerCount === 0 ? "" : `（${learnerCount} 个不投票）`}`,
-    rules: { etcd: "etcd 规则", textbook: "教科书规则", paper: "论文规则" },
-    withoutRule: (key) => `（去掉 ${key}）`,
-    roundTrip: (timesMs) => `往返 ${timesMs.join("/")} 毫秒`,
-    heartbeat: (ms) => `心跳 ${ms} 毫秒`,
-    timeouts: (min, max) => `超时 ${range(min, max)}`,
-    loss: (percent) => percent === 0 ? "不丢包" : `丢包 ${percent}%`,
-  },
+  lastResults: "查看上次的结果",
 
   etcd: {
     flags: "在 etcd 中：",
