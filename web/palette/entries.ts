@@ -152,8 +152,8 @@ function settings(session: Session, words: PaletteStrings, other: PaletteStrings
 }
 
 /** Other pages, and clusters that keep their own timers, lead to the visitor's own. */
-function openTiming({ page: { router }, display, panels }: Session): void {
-  const isInWatch = ["playground", "run"].includes(router.place.pageName);
+function openTiming({ page: { router, hasStage }, display, panels }: Session): void {
+  const isInWatch = hasStage && ["playground", "run"].includes(router.place.pageName);
   if (isInWatch && display.canSetTiming) panels.showTiming();
   else router.scope.go(hashOf("playground", undefined, ["timing"]));
 }

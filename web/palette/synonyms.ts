@@ -28,6 +28,7 @@ const SYNONYMS: readonly (readonly [english: string | null, chinese: string | nu
   ["slaves?", "跟随者|追随者|从节点", "follower"],
   [null, "候选[者人]", "candidate"],
   [null, "学习者", "learner"],
+  [null, "(?:什么|哪个|哪些|默认的?)端口|端口号", "2379"],
   [null, "任期", "term"],
   [null, "心跳", "heartbeat"],
   [null, "超时", "timeout"],

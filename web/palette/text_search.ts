@@ -7,7 +7,7 @@ import { ERROR_MESSAGES } from "./error_messages.ts";
 import { flagEntries } from "./flags.ts";
 import type { Entry } from "./kinds.ts";
 import { CHINESE, searchTerms } from "./search_terms.ts";
-import { asksToShrink } from "./shrinking.ts";
+import { asksToResize } from "./resizing.ts";
 
 /** The rest of a longer paste is searched only for known error messages. */
 const QUESTION_LENGTH_MAX = 500;
@@ -53,7 +53,7 @@ export class TextSearch {
     const explaining = Object.keys(this.errorMessages).filter((key) =>
       this.errorMessages[key]!.some((one) => line.includes(one))
     );
-    if (asksToShrink(line.slice(0, QUESTION_LENGTH_MAX))) explaining.push("lesson membership");
+    if (asksToResize(line.slice(0, QUESTION_LENGTH_MAX))) explaining.push("lesson membership");
     return [...new Set([...explaining, ...this.#rank(question)])].slice(0, RESULT_COUNT_MAX)
       .flatMap((key) => this.entries[language].find((entry) => keyOf(entry) === key) ?? []);
   }

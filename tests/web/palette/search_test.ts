@@ -127,6 +127,7 @@ Deno.test("the list that the visitor sees begins with the page or the text that 
     "essay bandwidth": ["How much bandwidth does etcd need?", "带宽"],
     "essay clients": ["Which client timeout and keepalive?"],
     "lesson election": ["选主"],
+    "page crashes": ["projector", "homework", "split vote", "投影", "作业", "平票"],
   };
 
   const missed = Object.entries(wanted).flatMap(([key, queries]) =>
@@ -207,6 +208,22 @@ const firstResult = (question: string) => {
   const [first] = resultsFor(question, { language: "en", entries: [], texts });
   return `${first?.kind} ${first?.id}`;
 };
+
+Deno.test("a learner's questions find their lesson first, and a term opens a step that is about it", () => {
+  const wanted = {
+    "quiz": "lesson exam",
+    "what port does etcd use": "lesson meet-the-crew",
+    "etcd 用什么端口": "lesson meet-the-crew",
+    "is it safe to read from a follower": "lesson stale-leader",
+    "how to go from 3 to 5 nodes": "lesson membership",
+    "三个节点扩到五个": "lesson membership",
+    "Are 3 to 5 nodes enough?": "essay tolerance",
+  };
+
+  for (const [question, key] of Object.entries(wanted)) assert.equal(firstResult(question), key, question);
+  const [learner] = resultsFor("what is a learner", { language: "en", entries: [], texts });
+  assert.match(learner!.address!, /^#\/learn\/[\w-]+\/learner$/);
+});
 
 Deno.test("the question about odd sizes finds its answer first, whatever a member is called", () => {
   const english = ["nodes", "servers", "members", "masters"].map((noun) => `why an odd number of ${noun}`);

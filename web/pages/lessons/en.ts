@@ -208,6 +208,7 @@ export const learnEn = {
     titleAtEnd: "What next",
     "longest-outage": "A challenge: the longest outage from one partition",
     "no-leader": "A challenge: no leader although a majority is running",
+    crashes: "Crash the leader 100 times: how much randomness do the timeouts need?",
     gallery: "Raft bug gallery: see what breaks without each rule",
     possible: "Can this happen? Enter logs, and see whether Raft can produce them",
     playground: "Experiment with a cluster of your own",

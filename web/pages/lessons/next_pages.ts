@@ -2,6 +2,7 @@
 
 import { type Lesson } from "#core/teaching/lessons/mod.ts";
 import { hashOf, PAGE_NAMES } from "#web/addresses/place.ts";
+import { crashesHash, TWO_RANGES_QUERY } from "#web/addresses/crashes.ts";
 import { lessonHash } from "../../addresses/lessons.ts";
 import { setupHash } from "../setup/sections.ts";
 
@@ -10,7 +11,7 @@ const CHALLENGES = ["longest-outage", "no-leader"] as const;
 /** By lesson number; 0 is for unnumbered lessons. Lessons that are not listed get a default. */
 const SUGGESTIONS: Readonly<Record<number, readonly string[]>> = {
   1: ["play", "playground", "write"],
-  2: ["play", "gallery", "write"],
+  2: ["crashes", "play", "gallery", "write"],
   3: ["play", "write"],
   4: ["no-leader", "playground"],
   8: ["play", "longest-outage", "gallery", "write"],
@@ -42,6 +43,7 @@ export function nextPages(
   lessons: readonly Lesson[],
 ): readonly NextPage[] {
   return (SUGGESTIONS[lesson.number ?? 0] ?? ["no-leader", "lab", "playground"]).flatMap((name) => {
+    if (name === "crashes") return [{ name, hash: crashesHash(TWO_RANGES_QUERY) }];
     if (name === "setup") return [{ name, hash: setupHash("machines") }];
     const challenge = lessons.find(({ slug }) => slug === `challenges/${name}`);
     if (challenge === lesson) return [];

@@ -184,6 +184,7 @@ export const learnZh: LearnStrings = {
     titleAtEnd: "接下来可以",
     "longest-outage": "挑战：只切断一次，停机最久",
     "no-leader": "挑战：多数成员都在，却没有领导者",
+    crashes: "让领导者崩溃 100 次：超时需要多大的随机范围？",
     gallery: "Raft 错误实现：拿掉一条规则，看什么会坏",
     possible: "这可能发生吗？写下日志，看它们能不能同时存在",
     playground: "去实验台，随意摆弄自己的集群",
