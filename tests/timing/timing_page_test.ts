@@ -134,6 +134,8 @@ pageTest("a rounding is stated for as long as its value holds", "site", async ({
   await expect(remark).toHaveText(/“155” was rounded to 150 ms.*So all timeouts are equal/);
   await crashHundredTimes(page, /Timeouts: 150 ms/);
   await expect(remark).toHaveText(/“155” was rounded/);
+  await type(page, "Longest election timeout", "300");
+  await expect(remark).toHaveCount(0);
   await follow(page, "Back to the cluster");
   await panelOf(page).getByText("“155” was rounded").waitFor();
   await press(page, "Presets");

@@ -27,10 +27,9 @@ const hasDrawer = $derived(!isIntro && panels.drawers.length > 0);
 const isComparing = $derived(player.runs.beside !== null && !isIntro);
 /** Too small for the column beside the stage and the log, as a laptop at 150%. A phone in landscape is lower still. */
 const small = new MediaQuery("(max-width: 1099.9px) and (min-height: 420px) and (max-height: 619.9px)");
-/** A lesson, a story and a live view need their words beside the stage. */
-const isFolded = $derived(
-  small.current && !isIntro && !isComparing && !lesson && !source && !stories.current,
-);
+/** A lesson, a story and a live view need their words beside the stage and the log. */
+const needsWords = $derived(Boolean(lesson ?? source ?? stories.current ?? stageLock.overlay.card));
+const isFolded = $derived(small.current && !isIntro && !isComparing && !needsWords);
 const hasWatchColumn = $derived(!isIntro && !isFolded && (!isComparing || panels.inspectorOpen));
 /** A lesson that leaves out a rule explains what breaks. */
 const isFrozen = $derived(

@@ -10,23 +10,20 @@ import WatchColumn from "./WatchColumn.svelte";
 /** `children`: the log, or the Timing panel. */
 let { hasTiming, children }: { readonly hasTiming: boolean; readonly children: Snippet } = $props();
 const page = getPage();
-const { panels, questions, recovery, selection, stageLock } = getSession();
+const { panels, questions, recovery, selection } = getSession();
 
-/** The column opens by itself when it gets something to show. */
-const subject = $derived(
-  questions.asked ??
-    selection.followed ??
-    stageLock.overlay.card ??
-    (panels.inspectorOpen || recovery.isOpen),
-);
-let isUnfolded = $state(false);
+let isChosen = $state(false);
 $effect(() => {
-  if (subject) isUnfolded = true;
+  if (panels.inspectorOpen) isChosen = true;
 });
+/** A card or a report opens the column for as long as it lasts, unless the visitor folds it. */
+let isUnfolded = $derived(isChosen || Boolean(questions.asked ?? selection.followed) || recovery.isOpen);
 const isOpen = $derived(isUnfolded && !hasTiming);
 
 function toggle(): void {
-  isUnfolded = !isOpen;
+  const opens = !isOpen;
+  isChosen = opens;
+  isUnfolded = opens;
   panels.closeTiming();
   panels.showAccount();
 }

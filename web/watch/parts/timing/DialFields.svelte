@@ -23,7 +23,7 @@ function enter(field: HTMLInputElement, end: number): void {
     remarks.forgetRefusals();
     return remarks.add({ kind: "refused", name, end, typed, value });
   }
-  remarks.noteEdit({ name, end });
+  remarks.noteChoice({ name, end, value });
   if (value !== amount) remarks.add({ kind: "rounded", name, end, typed, value });
   const [low, high] = values;
   onchange(changeTo(high === undefined ? [value] : rangeWith([low!, high], { end, value, limits })));

@@ -28,7 +28,7 @@ let isDragging = false;
 
 function move({ name, values: before, changeTo }: Dial, values: readonly number[]): void {
   const end = values.findIndex((value, at) => value !== before[at]);
-  remarks.noteEdit({ name, end });
+  if (end >= 0) remarks.noteChoice({ name, end, value: values[end]! });
   dials.move(changeTo(values));
 }
 

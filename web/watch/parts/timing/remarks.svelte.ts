@@ -24,10 +24,11 @@ class Remarks {
     this.#all = [...this.#all, remark];
   }
 
-  /** Forgets the remark on this field, and every refusal. */
-  noteEdit(field: Pick<Remark, "name" | "end">): void {
-    const isOtherField = ({ name, end }: Remark) => name !== field.name || end !== field.end;
-    this.#all = this.#all.filter((one) => one.kind === "rounded" && isOtherField(one));
+  /** The visitor has chosen this value anew, which ends any earlier remark on it, and every refusal. */
+  noteChoice(chosen: Pick<Remark, "name" | "end" | "value">): void {
+    const isAboutIt = ({ name, end, value }: Remark) =>
+      name === chosen.name && end === chosen.end && value === chosen.value;
+    this.#all = this.#all.filter((one) => one.kind === "rounded" && !isAboutIt(one));
   }
 
   forgetRefusals(): void {
