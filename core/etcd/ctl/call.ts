@@ -1,6 +1,7 @@
 // A command in progress: its arguments, flags and endpoints, and the functions by which commands send
 // requests and print.
 
+import { copyInto } from "../../base/bytes.ts";
 import { isEtcdError } from "../../base/etcd_error.ts";
 import type { MemberId } from "../../base/ids.ts";
 import type { ClientRequest, ClientResult } from "../../member/io.ts";
@@ -8,7 +9,17 @@ import { saturate, uint64ToId } from "../../member/wire/integers.ts";
 import { type MemberAnswer, type ResultOf, resultOf } from "../api/answers.ts";
 import type { CommandSpec, FlagSpec } from "./flag_words.ts";
 import { parseInteger } from "./go_text.ts";
-import { CtlFailure, type CtlRun, type CtlWorld, DEADLINE, EXIT, print, requestFrom } from "./step.ts";
+import {
+  bytesOfOutput,
+  CtlFailure,
+  type CtlRun,
+  type CtlWorld,
+  DEADLINE,
+  EXIT,
+  type Output,
+  print,
+  requestFrom,
+} from "./step.ts";
 
 export const FORMATS = ["simple", "table", "json", "fields"] as const;
 export type Format = (typeof FORMATS)[number];
@@ -71,13 +82,24 @@ export function* askEndpoint(
 /** Prints lines in the format of --write-out. A format that is left out is refused. */
 export function* printAs(
   { format }: Pick<CtlCall, "format">,
-  forms: Readonly<Partial<Record<Format, () => string | readonly string[]>>>,
+  forms: Readonly<Partial<Record<Format, () => string | readonly Output[]>>>,
 ): CtlRun<void> {
   const form = forms[format];
   if (form === undefined) throw new CtlFailure(`${format} not supported as output format`, EXIT.badFeature);
   const printed = form();
   const lines = typeof printed === "string" ? [printed] : printed;
-  if (lines.length > 0) yield* print(lines.join("\n"));
+  if (lines.length > 0) yield* print(joinLines(lines));
+}
+
+const NEWLINE = 0x0a;
+
+function joinLines(lines: readonly Output[]): Output {
+  if (lines.every((line) => typeof line === "string")) return lines.join("\n");
+  const parts = lines.map(bytesOfOutput);
+  const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length + 1, 0) - 1).fill(NEWLINE);
+  let at = 0;
+  for (const part of parts) at = copyInto(whole, at, part) + 1;
+  return whole;
 }
 
 /** @throws CtlFailure if the argument is not a hexadecimal id. */

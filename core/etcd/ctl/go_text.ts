@@ -2,7 +2,7 @@
 
 import { base64Encode } from "@bufbuild/protobuf/wire";
 import { fromUtf8, utf8 } from "../../base/bytes.ts";
-import { isSurrogate, rawByteOf, wordOfBytes } from "./words.ts";
+import { isSurrogate, rawByteOf } from "./words.ts";
 
 const HEX_ESCAPES = Array.from({ length: 256 }, (_, byte) => `\\x${byte.toString(16).padStart(2, "0")}`);
 /** What `quoted` writes for a byte that it escapes. */
@@ -74,11 +74,6 @@ export function hexEscaped(bytes: Uint8Array): string {
     for (let unit = 0; unit < 4; unit++) text[4 * at + unit] = escape.charCodeAt(unit);
   }
   return fromUtf8(text);
-}
-
-/** Bytes as a word to print. */
-export function shownBytes(bytes: Uint8Array, hex: boolean): string {
-  return hex ? hexEscaped(bytes) : wordOfBytes(bytes);
 }
 
 /**

@@ -5,7 +5,8 @@ import type { KeyValue, LeaseId, ResponseOp, TxnResponse } from "../../member/kv
 import type { MemberInfo } from "../../member/io.ts";
 import type { WireHeader } from "../../member/wire/kv_messages.ts";
 import { idToInt64, idToUint64 } from "../../member/wire/integers.ts";
-import { type GoJson, quoted, shownBytes, unlessEmpty } from "./go_text.ts";
+import { type GoJson, hexEscaped, quoted, unlessEmpty } from "./go_text.ts";
+import type { Output } from "./step.ts";
 import { wordOfBytes } from "./words.ts";
 
 export interface PrintOptions {
@@ -138,12 +139,12 @@ export function leaseNumber(lease: LeaseId): bigint {
 
 // --- simple
 
-export function kvPlain(kv: KeyValue, { hex, valueOnly }: PrintOptions): string[] {
-  const value = shownBytes(kv.value, hex);
-  return valueOnly ? [value] : [shownBytes(kv.key, hex), value];
+export function kvPlain(kv: KeyValue, { hex, valueOnly }: PrintOptions): Output[] {
+  const lines = valueOnly ? [kv.value] : [kv.key, kv.value];
+  return hex ? lines.map(hexEscaped) : lines;
 }
 
-export function kvResponsePlain(response: ResponseOp, options: PrintOptions): string[] {
+export function kvResponsePlain(response: ResponseOp, options: PrintOptions): Output[] {
   const pairs = { ...options, valueOnly: false };
   switch (response.kind) {
     case "range":
@@ -157,7 +158,7 @@ export function kvResponsePlain(response: ResponseOp, options: PrintOptions): st
   }
 }
 
-function txnPlain(response: TxnResponse, options: PrintOptions): string[] {
+function txnPlain(response: TxnResponse, options: PrintOptions): Output[] {
   return [
     response.succeeded ? "SUCCESS" : "FAILURE",
     ...response.responses.flatMap((op) => ["", ...kvResponsePlain(op, options)]),

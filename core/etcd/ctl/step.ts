@@ -5,7 +5,10 @@
 
 import type { ClientRequest, ClientResponse, WatchCreate } from "../../member/io.ts";
 import type { CommandSpec } from "./flag_words.ts";
-import { hasRawBytes, withoutRawBytes } from "./words.ts";
+import { bytesOfWord, hasRawBytes, withoutRawBytes, wordOfBytes } from "./words.ts";
+
+/** What a command prints: a word of `bytesOfWord`, or stored bytes, which need no decoding on their way to a pipe. */
+export type Output = string | Uint8Array;
 
 /** One action of a command. The generator is resumed with the type in brackets. */
 export type CtlStep =
@@ -14,8 +17,8 @@ export type CtlStep =
     readonly kind: "print";
     readonly stream: "out" | "error";
     readonly text: string;
-    /** For `bytesOfWord`, if some of the bytes are not UTF-8. */
-    readonly exact?: string;
+    /** For a host that can write any bytes, if they may not be UTF-8. */
+    readonly exact?: Output;
   }
   /** Sends a request to the member at an endpoint, which is written as the user gave it. [CtlAnswer] */
   | {
@@ -123,8 +126,8 @@ export class CtlFailure extends Error {
   }
 }
 
-export function* print(exact: string): CtlRun<void> {
-  if (!hasRawBytes(exact)) {
+export function* print(exact: Output): CtlRun<void> {
+  if (typeof exact === "string" && !hasRawBytes(exact)) {
     yield { kind: "print", stream: "out", text: exact };
     return;
   }
@@ -134,9 +137,17 @@ export function* print(exact: string): CtlRun<void> {
     exact,
     // A host that writes bytes never reads this.
     get text() {
-      return withoutRawBytes(exact);
+      return withoutRawBytes(wordOfOutput(exact));
     },
   };
+}
+
+export function bytesOfOutput(output: Output): Uint8Array {
+  return typeof output === "string" ? bytesOfWord(output) : output;
+}
+
+export function wordOfOutput(output: Output): string {
+  return typeof output === "string" ? output : wordOfBytes(output);
 }
 
 export function* printError(text: string): CtlRun<void> {

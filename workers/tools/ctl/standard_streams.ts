@@ -3,8 +3,8 @@
 import { concatBytes, fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { terminalText } from "#core/base/plain_text.ts";
 import { errorText } from "#core/base/refusal.ts";
-import { CtlFailure, EXIT } from "#core/etcd/ctl/step.ts";
-import { bytesOfWord, wordOfBytes } from "#core/etcd/ctl/words.ts";
+import { bytesOfOutput, CtlFailure, EXIT, type Output, wordOfOutput } from "#core/etcd/ctl/step.ts";
+import { wordOfBytes } from "#core/etcd/ctl/words.ts";
 import { MIB, readLimited } from "../../deno/process/read_limited.ts";
 
 /** Far more than the 1.5 MiB that a member takes by default. */
@@ -16,11 +16,11 @@ const READ_BYTES = 65_536;
 const EXIT_INTERRUPTED = 130, EXIT_BROKEN_PIPE = 141;
 const KEY = { interrupt: 3, end: 4, backspace: 8, newline: 10, enter: 13, delete: 127 };
 
-export function printLine(to: "out" | "error", text: string): void {
+export function printLine(to: "out" | "error", line: Output): void {
   const stream = to === "out" ? Deno.stdout : Deno.stderr;
-  const bytes = to === "out" && !stream.isTerminal()
-    ? bytesOfWord(`${text}\n`)
-    : utf8(`${terminalText(text)}\n`);
+  const isExact = to === "out" && !stream.isTerminal();
+  const body = isExact ? bytesOfOutput(line) : utf8(terminalText(wordOfOutput(line)));
+  const bytes = concatBytes([body, Uint8Array.of(KEY.newline)]);
   try {
     for (let at = 0; at < bytes.length;) at += stream.writeSync(bytes.subarray(at));
   } catch (error) {

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { concatBytes, fromUtf8, toHex, utf8 } from "#core/base/bytes.ts";
 import { Prng } from "#core/base/prng.ts";
+import { printAs } from "#core/etcd/ctl/call.ts";
 import { hexEscaped, quoted } from "#core/etcd/ctl/go_text.ts";
 import { bytesOfWord, unescapeGo, wordOfBytes } from "#core/etcd/ctl/words.ts";
 
@@ -31,4 +32,13 @@ Deno.test("a quoted string has Go's escapes, and leaves other text alone", () =>
     quoted('a"\\\t\r\n\x01\x7f\udcff名\u{1f480}'),
     '"a\\"\\\\\\t\\r\\n\\x01\\x7f\\xff名\u{1f480}"',
   );
+});
+
+Deno.test("a pipe gets the stored bytes of each line, and a page one U+FFFD for each that is not text", () => {
+  const lines = ["PUT", utf8("名"), new Uint8Array(), Uint8Array.of(0xe5, 0x90)];
+
+  const [step] = printAs({ format: "simple" }, { simple: () => lines });
+
+  assert.equal(toHex(step.exact), "5055540ae5908d0a0ae590");
+  assert.equal(step.text, "PUT\n名\n\n\ufffd\ufffd");
 });
