@@ -132,7 +132,7 @@ pageTest("a rounding is stated for as long as its value holds", "site", async ({
   await type(page, "Longest election timeout", "155");
   await type(page, "Round trip", "30");
   await expect(remark).toHaveText(/“155” was rounded to 150 ms.*So all timeouts are equal/);
-  await crashHundredTimes(page, /Timeouts: 150 ms/);
+  await crashHundredTimes(page, /Timeouts: 150 ms.*In a minute/s);
   await expect(remark).toHaveText(/“155” was rounded/);
   await type(page, "Longest election timeout", "300");
   await expect(remark).toHaveCount(0);
