@@ -236,7 +236,7 @@ async function runStored(
     isRestart,
     isUnlisted: special.isUnlisted ?? false,
     isByHand: special.isUnlisted === true || special.reader?.isTerminal === true,
-    data: special.reader && dataIdentityOf(options.id, special.reader.createdAtMs),
+    data: special.reader && dataIdentityOf(options.id, special.reader.readCreatedAtMs()),
     reader: special.reader,
     secret: special.secret,
     ...ports,

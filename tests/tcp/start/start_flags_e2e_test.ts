@@ -79,7 +79,7 @@ toolTest(
     }),
 );
 
-Deno.test("the ID of a member's data outlasts a crash, but not a deletion", () =>
+Deno.test("the ID of a member's data outlasts a crash and its start file, but not the data", () =>
   withBench(async (bench) => {
     const [ports] = freePorts(1) as [[number, number]];
     const dataAtStart = async () => {
@@ -91,10 +91,12 @@ Deno.test("the ID of a member's data outlasts a crash, but not a deletion", () =
 
     const first = await dataAtStart();
     const restarted = await dataAtStart();
+    Deno.removeSync(`${bench.root}/a/member/start.json`);
+    const withoutFlags = await dataAtStart();
     Deno.removeSync(`${bench.root}/a`, { recursive: true });
     const second = await dataAtStart();
 
-    assert.deepEqual(restarted, first);
+    assert.deepEqual([restarted, withoutFlags], [first, first]);
     assert.equal(second.member, first.member);
     assert.notEqual(second.id, first.id);
   }));

@@ -53,7 +53,7 @@ export interface Reader {
   /** The commands that start these members, and where to run them. */
   readonly startLines: (members: readonly MemberInfo[]) => readonly Reason[];
   /** When the member's data directory was created. */
-  readonly createdAtMs: number;
+  readonly readCreatedAtMs: () => number;
   /** Called when `Finding.isStray` begins or ceases to hold. */
   readonly onStray: (isStray: boolean) => void;
 }
