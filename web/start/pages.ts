@@ -19,7 +19,7 @@ export interface PageModule {
 export async function loadPage(place: Place, session: Session): Promise<LoadedPage> {
   const { pageName, path, query } = place;
   if (isCrashesPlace(place)) {
-    const { loadCrashes } = await download(() => import("../pages/timing/load.ts"));
+    const { default: loadCrashes } = await download(() => import("../pages/timing/load.ts"));
     return await loadCrashes(place, session);
   }
   if (pageName === "playground") {

@@ -16,7 +16,7 @@ import BadAddress from "./BadAddress.svelte";
 import { choice } from "./choice.svelte.ts";
 import CrashesPage from "./CrashesPage.svelte";
 
-export async function loadCrashes({ query }: Place, session: Session): Promise<LoadedPage> {
+export default async function loadCrashes({ query }: Place, session: Session): Promise<LoadedPage> {
   const { router } = session.page;
   const pairs = [...withoutSentence(query, ["v", "seed", "crash"])].filter(([name]) => name !== "lang");
   const address = readAddress(pairs);
@@ -45,7 +45,10 @@ async function playedPage(
   session: Session,
   { experiments, played }: { readonly experiments: readonly Experiment[]; readonly played: CrashChoice },
 ): Promise<LoadedPage> {
-  const [{ loadCrash }] = await Promise.all([download(() => import("./play_crash.ts")), afterIntro.load()]);
+  const [{ default: loadCrash }] = await Promise.all([
+    download(() => import("./play_crash.ts")),
+    afterIntro.load(),
+  ]);
   return {
     component: Playground,
     enter: loadCrash(session, experiments[played.resultIndex]!, played.crashIndex),

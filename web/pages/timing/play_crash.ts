@@ -8,7 +8,7 @@ import { paused } from "#web/watch/state/sharing/open_run.ts";
 import { choice } from "./choice.svelte.ts";
 import PlayedBanner from "./PlayedBanner.svelte";
 
-export function loadCrash(
+export default function loadCrash(
   session: Session,
   experiment: Experiment,
   crashIndex: number,

@@ -14,10 +14,10 @@ const { runs } = player;
 
 function questionFor({ size, rules, profile }: ClusterPlan): string {
   if (size !== currentMembers(display.frame).length) return text.startOverAsk(size);
-  const name = text.rulesNames[rules];
-  return text.rulesAsk(
-    profile === display.frame.plan.profile ? name : text.rulesAndClock(name, text.clocks[profile]),
-  );
+  const { plan } = display.frame;
+  const [name, clock] = [text.rulesNames[rules], text.clocks[profile]];
+  if (profile === plan.profile) return text.rulesAsk(name);
+  return text.rulesAsk(rules === plan.rules ? clock : text.rulesAndClock(name, clock));
 }
 
 const consequence = $derived.by(() => {
