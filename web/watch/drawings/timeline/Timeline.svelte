@@ -67,7 +67,8 @@ function ribbonsIn({ first, last }: Band) {
   const openEndMs = last === segments.length - 1 && firstMs <= toMs ? Infinity : toMs;
   return line.spans.flatMap(({ fromMs, toMs, term }) => {
     const untilMs = toMs ?? openEndMs;
-    if (fromMs > lastMs || untilMs <= firstMs) return [];
+    // A span that begins after the moment on screen has no length yet.
+    if (fromMs > lastMs || untilMs <= firstMs || untilMs < fromMs) return [];
     const x = fromMs <= firstMs ? own[0]!.x : xOf(fromMs, own);
     return { x, width: xOf(untilMs > lastMs ? Infinity : untilMs, own) - x, term };
   });
