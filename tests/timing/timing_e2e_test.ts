@@ -127,25 +127,39 @@ browserTest(
   },
 );
 
+const clusterHeight = (page: Page) =>
+  page.locator(".stage [data-member]").evaluateAll((members) => {
+    const boxes = members.map((one) => one.querySelector("circle")!.getBoundingClientRect());
+    return Math.max(...boxes.map(({ bottom }) => bottom)) - Math.min(...boxes.map(({ top }) => top));
+  });
+
 browserTest(
-  "at 150%, the list folds, and the cluster is no smaller on the screen",
+  "at 150%, the list folds, and the cluster is no smaller on the screen; a laptop at 100% keeps its list",
   "blank",
   async ({ page, url }) => {
-    const clusterHeight = () =>
-      page.locator(".stage [data-member]").evaluateAll((members) => {
-        const boxes = members.map((one) => one.querySelector("circle")!.getBoundingClientRect());
-        return Math.max(...boxes.map(({ bottom }) => bottom)) - Math.min(...boxes.map(({ top }) => top));
-      });
+    const fold = page.getByRole("button", { name: "What happened" });
+    /** As Chromium shows a window of this size. */
+    const show = async (width: number, height: number, zoom: number) => {
+      await page.evaluate((value) => void Object.defineProperty(window, "outerWidth", { value }), width);
+      await page.setViewportSize({ width: Math.round(width / zoom), height: Math.round(height / zoom) });
+    };
     await page.emulateMedia({ reducedMotion: "reduce" });
-    await page.setViewportSize({ width: 1280, height: 720 });
     await openPaused(page, `${url}#/run?s=1&n=5`);
-    const usualHeight = await clusterHeight();
 
-    await page.setViewportSize({ width: 853, height: 480 });
-    await page.getByRole("button", { name: "What happened" }).click();
+    for (const [width, height] of [[1920, 1080], [1280, 720], [1920, 945]] as const) {
+      await show(width, height, 1);
+      await fold.waitFor({ state: "detached" });
+      await page.evaluate(() =>
+        new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
+      );
+      const usualHeight = await clusterHeight(page);
+      await show(width, height, 1.5);
+      await fold.click();
+      await accountOf(page).waitFor();
 
-    await accountOf(page).waitFor();
-    assert(1.5 * await clusterHeight() >= usualHeight, `${await clusterHeight()} and ${usualHeight} px`);
+      const zoomedHeight = 1.5 * await clusterHeight(page);
+      assert(zoomedHeight >= usualHeight, `${width}×${height}: ${zoomedHeight} and ${usualHeight} px`);
+    }
   },
 );
 

@@ -3,6 +3,7 @@
 import type { Snippet } from "svelte";
 import { MediaQuery } from "svelte/reactivity";
 import { getPage } from "#web/app/page.svelte.ts";
+import { isZoomedIn } from "#web/base/zoom.ts";
 import TopBarContent from "#web/shell/TopBarContent.svelte";
 import Notice from "#web/shell/Notice.svelte";
 import Boundary from "#web/kit/Boundary.svelte";
@@ -27,9 +28,12 @@ const hasDrawer = $derived(!isIntro && panels.drawers.length > 0);
 const isComparing = $derived(player.runs.beside !== null && !isIntro);
 /** Too small for the column beside the stage and the log, as a laptop at 150%. A phone in landscape is lower still. */
 const small = new MediaQuery("(max-width: 1099.9px) and (min-height: 420px) and (max-height: 619.9px)");
+/** A laptop of this height keeps its column. But after a zoom, the cluster would be smaller than before. */
+const low = new MediaQuery("(pointer: fine) and (min-height: 420px) and (max-height: 779.9px)");
+const isCramped = $derived(small.current || (low.current && isZoomedIn()));
 /** A lesson, a story and a live view need their words beside the stage and the log. */
 const needsWords = $derived(Boolean(lesson ?? source ?? stories.current ?? stageLock.overlay.card));
-const isFolded = $derived(small.current && !isIntro && !isComparing && !needsWords);
+const isFolded = $derived(isCramped && !isIntro && !isComparing && !needsWords);
 const hasWatchColumn = $derived(!isIntro && !isFolded && (!isComparing || panels.inspectorOpen));
 /** A lesson that leaves out a rule explains what breaks. */
 const isFrozen = $derived(
