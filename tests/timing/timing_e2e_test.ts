@@ -146,7 +146,7 @@ browserTest(
     await page.emulateMedia({ reducedMotion: "reduce" });
     await openPaused(page, `${url}#/run?s=1&n=5`);
 
-    for (const [width, height] of [[1920, 1080], [1280, 720], [1920, 945]] as const) {
+    for (const [width, height] of [[1280, 720], [1920, 1080], [1920, 945]] as const) {
       await show(width, height, 1);
       await fold.waitFor({ state: "detached" });
       await page.evaluate(() =>
