@@ -64,9 +64,10 @@ export class Wire {
   /** Advances the run by one millisecond, and reads the timers that can have changed. */
   step(): void {
     const { run } = this, nextMs = run.nowMs + 1;
-    const timesMs = new Map<MemberId, number>();
+    const timesMs = new Map<MemberId, number>(), ticked: MemberId[] = [];
     for (const { atMs, event } of run.sim.planned()) {
       if (atMs <= nextMs && event.kind !== "frame") this.#touched.add(event.member);
+      if (atMs <= nextMs && event.kind === "tick") ticked.push(event.member);
       if (event.kind !== "request" || event.request.kind !== "pinElection" || !event.request.restarts) {
         continue;
       }
@@ -77,6 +78,14 @@ export class Wire {
     run.advanceTo(nextMs);
     for (const member of this.#touched) this.read(member, timesMs.get(member));
     this.#touched.clear();
+    // After a timeout of one tick, a pre-candidate looks as it did before, although a tick has passed.
+    for (const member of ticked) {
+      const { role, elapsedTicks } = this.#timers.get(member) ?? {};
+      const isRunning = run.sim.member(member).state === "running";
+      if (isRunning && role === "preCandidate" && elapsedTicks === 0) {
+        this.restarts.push({ member, atMs: nextMs });
+      }
+    }
   }
 
   read(member: MemberId, atMs = this.run.nowMs): void {
