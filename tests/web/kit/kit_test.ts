@@ -15,6 +15,9 @@ const OWN_BREAKPOINTS: Readonly<Record<string, readonly number[]>> = {
   "embed/EmbedPage.svelte": [420, 520, 680],
   // The height from which the taller clusters fit on a phone.
   "pages/lessons/sizes/SizesTable.svelte": [740],
+  // Between a phone in landscape and a zoomed laptop.
+  "pages/timing/CrashesPage.svelte": [420],
+  "watch/layout/AppShell.svelte": [420],
   // Where the whole sentence fits into the top bar.
   "watch/parts/headline/QuorumMeter.svelte": [1500],
 };

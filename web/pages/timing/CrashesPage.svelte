@@ -116,7 +116,7 @@ $effect(() => {
   flex: 1;
   min-height: 0;
   color: var(--ink-2);
-  font-size: clamp(20px, 1.56vw, 30px);
+  font-size: var(--t-room);
   line-height: 1.2;
 }
 header {
@@ -131,7 +131,7 @@ header > [aria-hidden="true"] {
 }
 h2 {
   color: var(--ink);
-  font-size: clamp(21px, 2.8vw, 58px);
+  font-size: var(--t-room-head);
   line-height: 1.2;
 }
 header p {

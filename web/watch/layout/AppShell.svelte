@@ -29,7 +29,7 @@ const isComparing = $derived(player.runs.beside !== null && !isIntro);
 /** Too small for the column beside the stage and the log, as a laptop at 150%. A phone in landscape is lower still. */
 const small = new MediaQuery("(max-width: 1099.9px) and (min-height: 420px) and (max-height: 619.9px)");
 /** A laptop of this height keeps its column. But after a zoom, the cluster would be smaller than before. */
-const low = new MediaQuery("(pointer: fine) and (min-height: 420px) and (max-height: 779.9px)");
+const low = new MediaQuery("(pointer: fine) and (min-height: 420px) and (max-height: 819.9px)");
 const isCramped = $derived(small.current || (low.current && isZoomedIn()));
 /** A lesson, a story and a live view need their words beside the stage and the log. */
 const needsWords = $derived(Boolean(lesson ?? source ?? stories.current ?? stageLock.overlay.card));
