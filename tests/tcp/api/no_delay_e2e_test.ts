@@ -1,5 +1,5 @@
 // With Nagle's algorithm, the end of a large message waits for an acknowledgement that the other side delays by
-// 40 ms. That made a 64 kB read over TLS thirty times slower than in etcd.
+// 40 ms. That is far longer than a read of 64 kB takes.
 
 import assert from "node:assert/strict";
 import { once } from "node:events";

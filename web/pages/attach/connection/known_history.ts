@@ -57,7 +57,7 @@ export class KnownHistory {
     this.#acceptPeersOf(mark.status, reply.askedAtMs);
   }
 
-  /** For an endpoint that is no longer polled. */
+  /** Call this when the polling of an endpoint stops. */
   forget(endpoint: string): void {
     this.#known.delete(endpoint);
   }
