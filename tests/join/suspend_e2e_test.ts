@@ -32,8 +32,13 @@ async function shellAfter(bench: Bench, line: string, program = "bash --norc --n
     )
       .catch((error) => assert.fail(`${error.message}\n${shell.output}`));
   };
+  /** The prompt can come before the whole job has stopped, and a thread that still reads would take the next line. */
+  const suspend = async (response: RegExp) => {
+    await press(CTRL_Z, response);
+    await eventually("the job to stop", async () => isJobStopped() || null);
+  };
   await type(`${line}\n`);
-  return { shell, type, press };
+  return { shell, type, press, suspend };
 }
 
 function takesWrite() {
@@ -42,13 +47,13 @@ function takesWrite() {
 
 function suspendsCluster(line: string) {
   return async (bench: Bench) => {
-    const { shell, type, press } = await shellAfter(bench, line);
+    const { shell, type, press, suspend } = await shellAfter(bench, line);
     await takesWrite();
 
     for (const resume of ["fg\n", "bg\n"]) {
-      await press(CTRL_Z, /suspended.* bg .* fg [^]*Stopped[^]*prompt> /);
+      await suspend(/suspended.* bg .* fg [^]*Stopped[^]*prompt> /);
       await press(resume, /member/);
-      await eventually("the job to resume", async () => !isAnyStopped() || null);
+      await resumed();
       await takesWrite();
     }
 
@@ -58,18 +63,45 @@ function suspendsCluster(line: string) {
   };
 }
 
-/** Each case has its own process IDs, so ps lists no others. */
-function isAnyStopped(): boolean {
-  return execFileSync("ps", ["-A", "-o", "stat="], { encoding: "utf8" }).includes("T");
+function resumed() {
+  return eventually("the job to resume", async () => threads().every(({ state }) => state !== "T") || null);
 }
+
+/** The job's watcher is a shell, and runs on. */
+function isJobStopped(): boolean {
+  const all = threads();
+  const job = all.find(({ state }) => state === "T")?.group;
+  return all.every(({ group, state, program }) => group !== job || program === "sh" || "TZ".includes(state));
+}
+
+/** Each case has its own process IDs, so ps lists no others. */
+function threads() {
+  const listing = execFileSync("ps", ["-A", "-L", "-o", "pgid=,state=,comm="], { encoding: "utf8" });
+  const rows = listing.trim().split("\n").map((line) => line.trim().split(/ +/));
+  return rows.map(([group = "", state = "", program = ""]) => ({ group, state, program }));
+}
+
+const JOB_CONTROL = import.meta.resolve("#workers/command/signals/job_control.js");
 
 /** Like an installer, its child holds up the task's main thread. The child ends when a line is typed. */
 const BLOCKING_TASK = `
   import { spawnSync } from "node:child_process";
-  import { handleJobControl } from "${import.meta.resolve("#workers/command/signals/job_control.js")}";
+  import { handleJobControl } from "${JOB_CONTROL}";
   handleJobControl("test", []);
   spawnSync(Deno.execPath(), ["eval", "console.log('installing'); Deno.stdin.readSync(new Uint8Array(9))"], { stdio: "inherit" });
   console.log("installed");`;
+
+/** Ends at once, while a shell sends it one Ctrl-Z after another. */
+const ENDING_TASK = `
+  import { spawn } from "node:child_process";
+  import { handleJobControl } from "${JOB_CONTROL}";
+  handleJobControl("test", []);
+  const sender = spawn("sh", ["-c", "echo; while kill -TSTP " + Deno.pid + "; do :; done"], { stdio: ["ignore", "pipe", "ignore"] });
+  sender.stdout.once("data", () => {
+    sender.stdout.destroy();
+    sender.unref();
+    Deno.exitCode = 3;
+  });`;
 
 await privateCases(import.meta, {
   "Ctrl-Z on deno task member names the way back": suspendsCluster(`${TASK} member --data-dir $PWD/data`),
@@ -84,18 +116,18 @@ await privateCases(import.meta, {
 
     await press("bg\n", /Stopped/);
     await press("fg\n", /ctl put key/);
-    await eventually("the job to resume", async () => !isAnyStopped() || null);
+    await resumed();
 
     await press(CTRL_C, /prompt> /);
   },
 
   async "deno task play serves in the background while other commands are typed"(bench) {
-    const { shell, press } = await shellAfter(bench, `${TASK} play --host 127.0.0.1`);
+    const { shell, press, suspend } = await shellAfter(bench, `${TASK} play --host 127.0.0.1`);
     await shell.printed(/h \+ enter/, 300_000);
     const load = async () =>
       (await fetch("http://127.0.0.1:5173/", { signal: AbortSignal.timeout(60_000) })).text();
 
-    await press(CTRL_Z, /Stopped[^]*prompt> /);
+    await suspend(/Stopped[^]*prompt> /);
     await press("bg\n", /prompt> /);
     await load();
     // The second line waits in the terminal, where the server could read it.
@@ -118,14 +150,27 @@ await privateCases(import.meta, {
     const tasks = { blocking: "deno task inner", inner: "deno run -A main.js" };
     Deno.writeTextFileSync(`${bench.root}/main.js`, BLOCKING_TASK);
     Deno.writeTextFileSync(`${bench.root}/deno.json`, JSON.stringify({ tasks }));
-    const { shell, type } = await shellAfter(bench, `${shellWord(Deno.execPath())} task blocking`);
+    const { shell, press, suspend } = await shellAfter(bench, `${shellWord(Deno.execPath())} task blocking`);
     await shell.printed(/installing/);
 
-    await type(CTRL_Z);
+    await suspend(/Stopped[^]*prompt> /);
 
-    await shell.printed(/Stopped[^]*prompt> /);
-    await type("fg\ndone\n");
-    await shell.printed(/installed[^]*prompt> /);
+    await press("fg\n", /task blocking/);
+    // A runner that exits while the other still forwards the Ctrl-Z would stop. That is a fault of Deno's.
+    await eventually("the job to rest", async () => {
+      const inJob = threads().filter(({ group }) => group !== "0");
+      return inJob.every(({ state }) => state === "S") || null;
+    });
+    await press("done\n", /installed[^]*prompt> /);
     assert.equal(shell.output.match(/\+ +Stopped/g)!.length, 1, shell.output);
+  },
+
+  async "a Ctrl-Z that the runner forwards late does not stop a task that is ending"(bench) {
+    Deno.writeTextFileSync(`${bench.root}/main.js`, ENDING_TASK);
+
+    const { shell } = await shellAfter(bench, `${shellWord(Deno.execPath())} run -A main.js; echo status=$?`);
+
+    await shell.printed(/status=\d+/);
+    assert.match(shell.output, /status=3\b/);
   },
 }, (name, run) => toolTest([LINUX, "ip", "script", "bash", "ps"], name, run));

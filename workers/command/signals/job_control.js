@@ -26,6 +26,8 @@ export function handleJobControl(name, args) {
   if (!isNeeded || watcher !== undefined || process.platform === "win32") return;
   // The runner forwards its own copy of each signal, which may arrive only after `fg`.
   for (const signal of ["SIGTSTP", "SIGTTIN", "SIGTTOU"]) process.on(signal, () => {});
+  // Deno drops those listeners while it shuts down, unless it is told to exit.
+  if (isTask) process.on("beforeExit", () => process.exit());
   const script = pathOf("workers/command/signals/job_control.sh");
   watcher = spawn("/bin/sh", [script, String(process.pid), notice], { stdio: ["pipe", "ignore", "ignore"] });
   // A container may have no shell, and then has no job control either.
