@@ -125,13 +125,17 @@ Deno.test("Watch's state, texts and model import no component", () => {
 });
 
 Deno.test("the list of lessons does not wait for the simulator", () => {
-  const loaded = new Set(["web/pages/lessons/LearnPage.svelte"]);
-  for (const path of loaded) {
-    for (const target of SOURCES.find((file) => file.path === path)?.valueImports ?? []) loaded.add(target);
-  }
+  const loaded = loadedWith("web/pages/lessons/LearnPage.svelte");
 
   assert.ok(loaded.has("web/pages/lessons/LessonRow.svelte"));
   assert.ok(!loaded.has("core/teaching/lessons/mod.ts") && !loaded.has("core/cluster/sim/simulator.ts"));
+});
+
+// Under Deno, node:net alone takes three times as long to load as the runtime takes to start.
+Deno.test("ctl starts with none but the lightest of Node's modules", () => {
+  const modules = [...loadedWith("workers/tools/ctl/main.ts")].filter((path) => path.startsWith("node:"));
+
+  assert.deepEqual(modules.sort(), ["node:buffer", "node:events", "node:timers/promises", "node:util"]);
 });
 
 Deno.test("texts and geometry import neither state nor components", () => {
@@ -159,3 +163,12 @@ Deno.test("every file that is imported exists", () => {
     [],
   );
 });
+
+/** The files and libraries that load before the entry runs. */
+function loadedWith(entry: string): Set<string> {
+  const loaded = new Set([entry]);
+  for (const path of loaded) {
+    for (const target of SOURCES.find((file) => file.path === path)?.valueImports ?? []) loaded.add(target);
+  }
+  return loaded;
+}

@@ -4,11 +4,13 @@
 
 import type tls from "node:tls";
 import { GRPC_CODE_NUMBER, type GrpcCode } from "#core/base/etcd_error.ts";
-import { dial } from "../net/dial.ts";
+import { parseUrl } from "#core/etcd/flags/urls.ts";
+import { dialPlain } from "../net/plain_socket.ts";
 import { EndpointPool } from "./endpoint_pool.ts";
 import type { GrpcAnswer } from "../grpc/grpc_server.ts";
 import { callHeaders, COMPRESSED_FLAG, FRAME_HEADER_BYTES, frameOf, FrameReader } from "../grpc/grpc_wire.ts";
 import { ClientConnection, type ClientStream } from "../http2/client_connection.ts";
+import type { Transport } from "../http2/connection.ts";
 import type { Header } from "../http2/header_map.ts";
 
 /** Receives the events of a call. */
@@ -169,7 +171,7 @@ export class GrpcChannel {
     // When all endpoints have failed recently, they are tried without waiting.
     const urls = this.#pool.available();
     for (const url of urls.length > 0 ? urls : this.#pool.all) {
-      const socket = await dial(url, { timeoutMs: DIAL_MS_MAX, tls: this.#tls });
+      const socket = await this.#dial(url);
       if (socket === null) {
         this.#pool.failed(url);
         continue;
@@ -183,6 +185,14 @@ export class GrpcChannel {
       return { url, connection };
     }
     return null;
+  }
+
+  async #dial(url: string): Promise<Transport | null> {
+    const endpoint = parseUrl(url);
+    if ("why" in endpoint) return null;
+    if (endpoint.scheme !== "https") return await dialPlain(endpoint, DIAL_MS_MAX);
+    const { dial } = await import("../net/dial.ts");
+    return await dial(url, { timeoutMs: DIAL_MS_MAX, tls: this.#tls });
   }
 }
 

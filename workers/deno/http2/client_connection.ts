@@ -1,9 +1,8 @@
 // The client side of an HTTP/2 connection, with prior knowledge (no upgrade). It notices a server that does
 // not answer any more.
 
-import type net from "node:net";
 import { readUint32 } from "#core/base/big_endian.ts";
-import { Http2Connection } from "./connection.ts";
+import { Http2Connection, type Transport } from "./connection.ts";
 import { CODE, ConnectionFault, frame, PREFACE, TYPE } from "./frames.ts";
 import { Http2Stream } from "./stream.ts";
 import type { HeaderMap } from "./header_map.ts";
@@ -30,7 +29,7 @@ const PING_SECONDS_MIN = 6;
 const PONG_SECONDS_MAX = 3;
 const LAST_STREAM_ID = 2 ** 31 - 1;
 
-export class ClientConnection extends Http2Connection<ClientStream> {
+export class ClientConnection extends Http2Connection<ClientStream, Transport> {
   readonly #onClosed: () => void;
   /** Callers of `whenFree`, in order. */
   readonly #waiting = new Set<() => void>();
@@ -43,7 +42,7 @@ export class ClientConnection extends Http2Connection<ClientStream> {
   #pingedSecondsAgo = PING_SECONDS_MIN;
 
   /** @param onClosed is called once, after all streams have ended. */
-  constructor(socket: net.Socket, onClosed: () => void, { checksLiveness = true } = {}) {
+  constructor(socket: Transport, onClosed: () => void, { checksLiveness = true } = {}) {
     super(socket, WINDOWS);
     if (checksLiveness) this.#livenessTimer = setInterval(() => this.#checkLiveness(), 1_000);
     this.#onClosed = onClosed;

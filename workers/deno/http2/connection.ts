@@ -6,7 +6,6 @@
 // per call, because all frames of one turn of the event loop are sent in one write.
 
 import { Buffer } from "node:buffer";
-import type net from "node:net";
 import { readUint32 } from "#core/base/big_endian.ts";
 import { InFlightMap } from "#core/base/in_flight_map.ts";
 import { afterIo } from "../turns.ts";
@@ -40,8 +39,19 @@ export const FRAMES_PER_CLOCK_CHECK = 16;
 const PING_WAIT_MS = 25;
 const SETTINGS_ACK = frame(TYPE.settings, FLAG.ack, 0, new Uint8Array(0));
 
-export abstract class Http2Connection<Stream extends Http2Stream> implements StreamCarrier {
-  protected readonly socket: net.Socket;
+/** What a connection needs of its socket. */
+export interface Transport {
+  on(event: "data", listener: (chunk: Uint8Array) => void): unknown;
+  on(event: "close" | "error", listener: () => void): unknown;
+  write(bytes: Uint8Array): void;
+  pause(): void;
+  resume(): void;
+  destroy(): void;
+}
+
+export abstract class Http2Connection<Stream extends Http2Stream, Socket extends Transport>
+  implements StreamCarrier {
+  protected readonly socket: Socket;
   protected readonly streams = new InFlightMap<number, Stream>();
   protected closed = false;
   /** How many streams the other side accepts at a time. Null before its first SETTINGS. */
@@ -66,7 +76,7 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
   #pingAck: Uint8Array | null = null;
   #pingTimer: ReturnType<typeof setTimeout> | null = null;
 
-  constructor(socket: net.Socket, windows: Windows) {
+  constructor(socket: Socket, windows: Windows) {
     this.socket = socket;
     this.windows = windows;
   }

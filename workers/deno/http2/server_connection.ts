@@ -48,7 +48,7 @@ export interface ConnectionLimits {
   readonly pings?: PingTimes;
 }
 
-export class ServerConnection extends Http2Connection<ServerStream> {
+export class ServerConnection extends Http2Connection<ServerStream, net.Socket> {
   readonly reads: ReadAdmission;
   readonly #handler: StreamHandler;
   readonly #streamCountMax: number;

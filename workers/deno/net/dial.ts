@@ -1,4 +1,4 @@
-// Connects to a member's client URL, with a time limit.
+// Connects to a member's client URL with Node's sockets, within a time limit.
 
 import net from "node:net";
 import tls from "node:tls";

@@ -11,7 +11,6 @@ import { channelTo, type GrpcChannel } from "../../deno/client/grpc_channel.ts";
 import type { Header } from "../../deno/http2/header_map.ts";
 import { readEndpoints } from "../../deno/process/subcommand.ts";
 import { HINTS } from "./hint_sentences.ts";
-import { explainSilence, workingMemberHint } from "./hints.ts";
 import { Responses, TIMED_OUT } from "../../deno/client/responses.ts";
 import type { Settings } from "./settings.ts";
 
@@ -78,19 +77,19 @@ export class CtlClient {
     if (endpoint === null) {
       const urls = endpoints.map((one) => this.#urlOf(one));
       const other = await this.#otherMemberHint(urls[0]!, false);
-      const causes = await Promise.all(
-        urls.map((url) => explainSilence(url, this.settings.tls(), other.length > 0)),
-      );
+      const { explainSilence } = await import("./hints.ts");
+      const options = await this.settings.tls();
+      const causes = await Promise.all(urls.map((url) => explainSilence(url, options, other.length > 0)));
       for (const hint of [...causes, ...other]) this.#hint(hint);
       return null;
     }
-    const channel = this.#channelOf(endpoint), metadata = await this.#logIn(channel);
+    const channel = await this.#channelOf(endpoint), metadata = await this.#logIn(channel);
     return { endpoint, open: (call) => new Responses(channel, call, metadata) };
   }
 
   /** A frozen member still accepts connections, so a write goes only to one that has answered a call. */
   async #firstToAnswer(endpoints: readonly string[], deadlineMs: number): Promise<string | null> {
-    const channels = endpoints.map((endpoint) => this.#channelOf(endpoint));
+    const channels = await Promise.all(endpoints.map((endpoint) => this.#channelOf(endpoint)));
     let isDecided = false;
     const first = await Promise.any(channels.map(async (channel, at) => {
       for (; !isDecided && performance.now() < deadlineMs; await sleep(RETRY_MS)) {
@@ -136,7 +135,8 @@ export class CtlClient {
     const { isDefaultEndpoint, tls, words } = this.settings;
     if (!isDefaultEndpoint) return [];
     const { findWorkingMember } = await import("./working_member.ts");
-    const member = await findWorkingMember(failedUrl, { isAnswering, options: tls() });
+    const { workingMemberHint } = await import("./hints.ts");
+    const member = await findWorkingMember(failedUrl, { isAnswering, options: await tls() });
     return member === null ? [] : workingMemberHint(member, words);
   }
 
@@ -145,10 +145,10 @@ export class CtlClient {
     this.#hints.add(hint);
   }
 
-  #channelOf(endpoint: string): GrpcChannel {
+  async #channelOf(endpoint: string): Promise<GrpcChannel> {
     const url = this.#urlOf(endpoint);
-    const channel = this.#channels.get(endpoint) ??
-      channelTo(url, url.startsWith("https:") ? this.settings.tls() : {});
+    const options = url.startsWith("https:") ? await this.settings.tls() : {};
+    const channel = this.#channels.get(endpoint) ?? channelTo(url, options);
     this.#channels.set(endpoint, channel);
     return channel;
   }

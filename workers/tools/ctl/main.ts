@@ -19,7 +19,7 @@ import { CtlClient } from "./client.ts";
 import { WAIT_MS_MAX } from "../../deno/client/responses.ts";
 import { ELECT_COMMAND, LOCK_COMMAND } from "./lock_commands.ts";
 import { ROLE_COMMANDS } from "./role_commands.ts";
-import { readSettings } from "./settings.ts";
+import { settingsReader } from "./settings.ts";
 import { printLine, readInput, readLine } from "./standard_streams.ts";
 import { USER_COMMANDS } from "./user_commands.ts";
 import { watchUpdates } from "./watch.ts";
@@ -42,9 +42,10 @@ async function main(): Promise<number> {
   const { path, call } = parsed, own = findCommand(path, OWN_COMMANDS);
   // Only `lock NAME COMMAND` starts another program.
   if (own !== LOCK_COMMAND || call.args.length < 2) Deno.permissions.revokeSync({ name: "run" });
+  const readSettings = await settingsReader(call, path);
   let opened: CtlClient | undefined;
   // A command that sends nothing asks for no password.
-  const client = () => opened ??= new CtlClient(readSettings(call, path), (hint) => printLine("error", hint));
+  const client = () => opened ??= new CtlClient(readSettings(), (hint) => printLine("error", hint));
   const work = own?.execute(call, client) ??
     drive(findCommand(path, COMMANDS)!.run(call), executorOf(call, client));
   return await work ?? EXIT.success;
