@@ -1,16 +1,24 @@
 // The reason why a member does not start, or stops, and what to do about it, as one line for the operator. It
 // is a value and not an exception, because the cause is outside our code.
 
+import type { Reason } from "./reason.ts";
+
 export interface Refusal {
   readonly kind: "refused";
   /** The problem, with the flag, file or address. */
   readonly message: string;
   /** What the operator can do. */
   readonly remedy: string;
+  /** The same two, if they can be translated. */
+  readonly reasons?: { readonly cause: Reason; readonly remedy: Reason };
 }
 
 export function refusal(message: string, remedy: string): Refusal {
   return { kind: "refused", message, remedy };
+}
+
+export function refusalFor(cause: Reason, remedy: Reason): Refusal {
+  return { ...refusal(cause.text, remedy.text), reasons: { cause, remedy } };
 }
 
 /** Deno's own message recommends a flag that only Deno accepts. */

@@ -7,7 +7,7 @@ import { keysAt, Terminal } from "./terminal.ts";
 
 const CHINESE = { LANG: "zh_CN.UTF-8", LC_ALL: "", LC_MESSAGES: "" };
 /** etcd's log, and what etcdctl prints. */
-const ETCDS = /^(\S+ \S+ [IWE] \| (?!diagnosis).*|OK|Error: .*|group \d+)$/gm;
+const ETCDS = /^(\S+ \S+ [IWE] \| (?!diagnosis).*|OK|[Ee]rror: .*|group \d+)$/gm;
 const COMMAND = /\S*(flotilla|etcd|etcdctl|kill) [ -~]*|^ +--.*/gm;
 
 /** The lines that still have three English words in a row. */
@@ -38,6 +38,7 @@ await privateCases(import.meta, {
     await first!.says(/default 失去了多数派/);
     texts.push(await typed("cluster run heal"), await typed("cluster run isolate nobody"));
     await first!.says(/default 已凑齐多数派/);
+    const twice = await typed("member --name other");
     const inEnglish = await typed("cluster run status --lang en");
     const piped = await typed("cluster run status | cat");
     const asked = await typed("cluster run status --lang zh", { ...CHINESE, LANG: "C" });
@@ -46,7 +47,11 @@ await privateCases(import.meta, {
 
     assert.match(texts[1]!, /default +运行中，与 infra2 infra3 断开[^]*属于少数派/);
     assert.match(texts[2]!, /与集群断开了[^]*^Error: .*deadline exceeded/m);
-    assert.deepEqual([...texts, ...members.map(({ text }) => text)].flatMap(englishIn), []);
+    assert.match(
+      twice,
+      /^error: cannot listen on .*: the port is taken\s+无法监听[^]*^ +\S*flotilla member --join/m,
+    );
+    assert.deepEqual([...texts, twice, ...members.map(({ text }) => text)].flatMap(englishIn), []);
     assert.match(inEnglish, /The leader is/);
     assert.match(piped, /The leader is/);
     assert.match(asked, /领导者是/);
@@ -72,7 +77,10 @@ await privateCases(import.meta, {
         `flotilla member -name etcd${at} -initial-advertise-peer-urls ${url}:2380 -listen-peer-urls ${url}:2380 ` +
           `-listen-client-urls ${url}:2379,http://127.0.0.1:2379 -advertise-client-urls ${url}:2379 ` +
           `-initial-cluster-token my-etcd-cluster -initial-cluster ${list} -initial-cluster-state new`,
+        undefined,
+        at === 0 ? CHINESE : {},
       ).ended;
+      if (at === 0) assert.deepEqual(englishIn(text), []);
       return await new Terminal(bench, /flotilla member --.*/.exec(text)![0]).serving();
     }));
 

@@ -1,18 +1,32 @@
 // The language of a member's terminal, and of `cluster run`.
 
 import assert from "node:assert/strict";
+import { verbatim } from "#core/base/reason.ts";
+import { refusal, refusalFor } from "#core/base/refusal.ts";
+import { explainTls } from "#core/etcd/diagnosis/certificates.ts";
 import { LOG_SENTENCES_ZH } from "#core/etcd/diagnosis/log_sentences_zh.ts";
 import { SAY } from "#core/etcd/diagnosis/sentences.ts";
 import { SHARED_SENTENCES_ZH } from "#core/etcd/diagnosis/sentences_zh.ts";
+import { TLS_SENTENCES_ZH } from "#core/etcd/diagnosis/tls_sentences_zh.ts";
+import { parseCommandLine } from "#core/etcd/flags/flags.ts";
+import { readInitialCluster } from "#core/etcd/flags/initial_cluster.ts";
 import { splitLangFlag } from "#core/etcd/flags/lang_flag.ts";
+import { CANNOT_JOIN } from "#core/etcd/join/refusals.ts";
+import { REFUSAL_SENTENCES_ZH } from "#core/etcd/refusal_sentences_zh.ts";
+import { startInNewCluster, startInRunningCluster } from "#core/etcd/start/first_start.ts";
 import { STORY_SENTENCES_ZH } from "#core/etcd/story_sentences_zh.ts";
-import { lineIn, withCommandLines } from "#core/etcd/terminal_text.ts";
+import { lineIn, refusalInChinese, withCommandLines } from "#core/etcd/terminal_text.ts";
 import { localeLanguage } from "#workers/deno/process/language.ts";
 import { Log, terminalRows } from "#workers/deno/process/log.ts";
 import { RUN_SENTENCES_ZH } from "#workers/tools/local_cluster/sentences_zh.ts";
 
+/** Two English words in a row, outside commands. */
+const ENGLISH =
+  /^(?!  ).*(?<![\w-])(?!member add|ctl member|member list|flotilla ctl|openssl )[a-z]+ [a-z]+/im;
+
 Deno.test("tables that are phrased together share no kind", () => {
-  for (const tables of [[SHARED_SENTENCES_ZH, LOG_SENTENCES_ZH], [RUN_SENTENCES_ZH]]) {
+  const memberTables = [SHARED_SENTENCES_ZH, LOG_SENTENCES_ZH, TLS_SENTENCES_ZH, REFUSAL_SENTENCES_ZH];
+  for (const tables of [memberTables, [RUN_SENTENCES_ZH]]) {
     const kinds = [...tables, STORY_SENTENCES_ZH].flatMap(Object.keys);
 
     assert.deepEqual(kinds.filter((kind, at) => kinds.indexOf(kind) !== at), []);
@@ -57,4 +71,73 @@ Deno.test("in Chinese too, a command has its own line, a name cannot make one, a
   const text = "请停止这个成员，".repeat(20), rows = terminalRows(text, 2);
   assert.equal(rows.join(""), text);
   assert(rows.every((row) => 2 * row.length < 100));
+});
+
+Deno.test("every cause of a refused certificate is told wholly in Chinese", () => {
+  const kinds =
+    ("v1 isAuthority weakKey missing notTls notPlain version timeout hungUp expired notYetValid " +
+      "authorityExpired untrusted usage host revoked commonName allowedHost cipher refusedOurs other").split(
+        " ",
+      );
+  for (const kind of kinds) {
+    const { cause, remedy } = explainTls({ kind, detail: "X" }, { port: "peer", checker: "a" });
+
+    for (const sentence of [SAY.refuses("a", "b", cause), remedy]) {
+      assert.doesNotMatch(lineIn("zh", sentence), ENGLISH);
+    }
+  }
+});
+
+Deno.test("a refused join is told wholly in Chinese, and no name can add a command to it", () => {
+  const url = "http://localhost:2379", lines = [SAY.start("a\n  rm")];
+  const member = { id: "00000000000000ab", name: "", peerUrls: ["http://localhost:2380"] };
+  const details = {
+    nothingListens: [""],
+    peerPort: [url, ""],
+    noQuorum: [[member], lines],
+    removed: ["a", lines],
+    voterDown: [member, lines],
+    nameTaken: ["a"],
+    otherCluster: ["a.etcd", ["a.etcd", "b.etcd"]],
+  };
+  const { failed: _, ...refusals } = CANNOT_JOIN;
+  for (const [kind, refuse] of Object.entries(refusals)) {
+    const refused = refuse(url, ...details[kind] ?? [member]);
+
+    assert.doesNotMatch(refusalInChinese(refused), ENGLISH);
+    assert.doesNotMatch(refusalInChinese(refused) + refused.remedy, /\n +rm/);
+  }
+});
+
+Deno.test("the mistakes of a first start are told wholly in Chinese", () => {
+  const [a, b, c] = [1, 2, 3].map((at) => `http://127.0.0.1:${at}2380`);
+  const configOf = (list: string, urls = a) =>
+    parseCommandLine(
+      ["--name=a", `--initial-advertise-peer-urls=${urls}`, `--initial-cluster=${list}`],
+      new Map(),
+    );
+  const typos = [`b=${b}`, `x=${a}`, `a=${b}`, `a=${b},b=${a}`, `a=${a},b=${a}`, "a=127.0.0.1:12380"];
+  const errors = [...typos.map((list) => configOf(list)), configOf(`a=${a}`, `${a},${b}`)]
+    .map((config) => refusalFor(readInitialCluster(config).reasons[0], verbatim("")));
+  const config = configOf(`a=${a},b=${b},c=${c}`), initial = readInitialCluster(config);
+  const served = initial.members.map((member) => ({ ...member, clientUrls: ["http://127.0.0.1:2379"] }));
+  const clusterOf = (members: object[]) => ({ clusterId: initial.clusterId, members });
+  const [own] = served.filter(({ name }) => name === "a");
+  const moved = served.map((member) => ({ ...member, peerUrls: ["http://127.0.0.1:1"] }));
+  const refusals = [
+    ...errors,
+    ...[served, [own]].map((members) => startInNewCluster(config, initial, clusterOf(members))),
+    ...[null, clusterOf([own]), clusterOf(moved), clusterOf(served)]
+      .map((found) => startInRunningCluster(config, initial, found)),
+  ];
+
+  for (const refused of refusals) {
+    // The parentheses hold etcd's words, for searching.
+    assert.doesNotMatch(refusalInChinese(refused).replace(/（[a-z' ]+）|state new/g, ""), ENGLISH);
+  }
+});
+
+Deno.test("a refusal without a Chinese cause stays wholly English", () => {
+  assert.equal(refusalInChinese(refusal("the disk failed", "repair it")), null);
+  assert.equal(refusalInChinese(refusalFor(verbatim("the disk failed"), SAY.start("a"))), null);
 });

@@ -22,7 +22,9 @@ import { logIdentity } from "#core/member/wal/log_identity.ts";
 import type { ListenAddress } from "./net/listen.ts";
 import { PeerHttp } from "./peer/peer_http.ts";
 import { proxyTls, startProxy, storedPeerUrls } from "./proxy/proxy_mode.ts";
-import { type Refusal, refusal } from "#core/base/refusal.ts";
+import { type Refusal, refusal, refusalFor } from "#core/base/refusal.ts";
+import { type Reason, verbatim } from "#core/base/reason.ts";
+import { REFUSE } from "#core/etcd/refusal_sentences.ts";
 import { runMember, type RunningMember } from "./running_member.ts";
 import { ownTls, saveCertificate } from "./credentials/self_certificate.ts";
 import { SignedTokens } from "./credentials/signed_tokens.ts";
@@ -95,7 +97,7 @@ async function startAsConfigured(
   if (isFirst && !mustFindCluster(config)) {
     config = await withListedSpelling(config);
     const initial = readInitialCluster(config);
-    if (initial.kind === "errors") return refusalOfErrors(initial.errors);
+    if (initial.kind === "errors") return refusalOfList(initial.reasons);
   }
   const secrets = await readSecrets(config);
   if (secrets.kind === "refused") return secrets;
@@ -317,7 +319,7 @@ async function identify(
   const found = await findCluster(config, log);
   if (found.kind !== "config") return found;
   const initial = readInitialCluster(found.config);
-  if (initial.kind === "errors") return refusalOfErrors(initial.errors);
+  if (initial.kind === "errors") return refusalOfList(initial.reasons);
   return await firstStart(found.config, initial, tls);
 }
 
@@ -347,8 +349,9 @@ async function startAsProxy(
   };
 }
 
-function refusalOfErrors(errors: readonly string[]): Refusal {
-  return refusal(errors.join("; "), "");
+/** Each error has its remedy in it. */
+function refusalOfList(errors: readonly Reason[]): Refusal {
+  return refusalFor(errors.reduce((all, next) => REFUSE.alsoWrong(all, next)), verbatim(""));
 }
 
 async function openPorts(

@@ -2,7 +2,8 @@
 // reasons, so the reason is read from the certificate.
 
 import { byKind } from "../../base/by_kind.ts";
-import { type Reason, verbatim } from "../../base/reason.ts";
+import type { Reason } from "../../base/reason.ts";
+import { SAY_OF_TLS as SAY } from "./tls_sentences.ts";
 
 export interface CertificateFacts {
   /** ISO 8601, in UTC. */
@@ -71,92 +72,34 @@ export function explainTls(
   { port, checker }: { readonly port: "client" | "peer"; readonly checker: string },
 ): { readonly cause: Reason; readonly remedy: Reason } {
   const prefix = port === "peer" ? "--peer-" : "--", authorities = `${prefix}trusted-ca-file`;
-  const failed = "client certificate authentication failed";
-  const [cause, remedy]: readonly [string, string] = byKind({
-    expired: ({ detail }) => [`its certificate expired at ${detail}`, "Issue a new one."],
-    notYetValid: (
-      { detail },
-    ) => [
-      `its certificate is not valid before ${detail}`,
-      "Check the clocks here and where it was issued, or issue a new one.",
+  const [cause, remedy]: readonly [Reason, Reason] = byKind({
+    expired: ({ detail }) => [SAY.expired(detail), SAY.issueNew()],
+    notYetValid: ({ detail }) => [SAY.notYetValid(detail), SAY.checkClocks()],
+    authorityExpired: ({ detail }) => [SAY.authorityExpired(detail), SAY.renewAuthority(authorities)],
+    untrusted: ({ detail }) => [SAY.untrusted(detail), SAY.trustIt(checker, authorities)],
+    v1: () => [SAY.v1(), SAY.addExtensions()],
+    usage: ({ detail }) => [
+      SAY.lacksUsage(detail),
+      SAY.issueWith(`extendedKeyUsage=${port === "peer" ? "serverAuth,clientAuth" : detail}`),
     ],
-    authorityExpired: (
-      { detail },
-    ) => [`its certificate's authority expired at ${detail}`, `Renew the authority in ${authorities}.`],
-    untrusted: (
-      { detail },
-    ) => [
-      `its certificate is signed by an unknown authority, "${detail}"`,
-      `Issue one from the authority in ${checker}'s ${authorities}, or add its authority and any intermediate ones to that file and restart.`,
+    isAuthority: () => [SAY.isAuthority(), SAY.issueWith("CA:FALSE")],
+    host: ({ detail }) => [SAY.otherHost(detail), SAY.addHost(detail)],
+    weakKey: () => [SAY.weakKey(), SAY.useStrongKey()],
+    missing: () => [SAY.noCertificate(), port === "peer" ? SAY.giveMemberOne() : SAY.giveClientOne()],
+    revoked: ({ detail }) => [SAY.revoked(detail), SAY.correctRevocations(port)],
+    commonName: ({ detail }) => [SAY.commonName(detail), SAY.allowName()],
+    allowedHost: ({ detail }) => [SAY.hostNotAllowed(detail), SAY.allowHost(port)],
+    cipher: ({ detail }) => [SAY.cipher(detail), SAY.allowCipher()],
+    version: () => [SAY.tlsVersion(), SAY.compareVersions()],
+    notTls: () => [SAY.notTls(), SAY.matchSchemes("https", "http", port)],
+    notPlain: () => [SAY.notPlain(), SAY.matchSchemes("http", "https", port)],
+    refusedOurs: ({ detail }) => [
+      SAY.refusedOurs(checker, detail),
+      SAY.checkOurs(prefix, port === "peer" ? authorities : "--cacert"),
     ],
-    v1: () => [
-      "its certificate is X.509 v1, which Flotilla refuses although etcd accepts it from clients",
-      "Issue one with extensions: give openssl x509 -req an -extfile with a subjectAltName.",
-    ],
-    usage: (
-      { detail },
-    ) => [
-      `its certificate's extended key usage lacks ${detail}`,
-      `Issue one with extendedKeyUsage=${port === "peer" ? "serverAuth,clientAuth" : detail}.`,
-    ],
-    isAuthority: () => ["its certificate is an authority's (CA:TRUE)", "Issue one with CA:FALSE."],
-    host: (
-      { detail },
-    ) => [`its certificate is not valid for ${detail}`, `Issue one whose subjectAltName includes ${detail}.`],
-    weakKey: () => [
-      "its certificate's key is too short, of an unsupported kind, or not the one that it signs with",
-      "Issue one for an RSA key of at least 2048 bits, or for a P-256 key.",
-    ],
-    missing: () => [
-      "it sent no certificate",
-      `${authorities} and ${prefix}client-cert-auth require one: ${
-        port === "peer"
-          ? "give that member --peer-cert-file and --peer-key-file"
-          : "give etcdctl or curl --cert and --key"
-      }.`,
-    ],
-    revoked: ({ detail }) => [detail, `Issue a new certificate, or correct --${port}-crl-file.`],
-    commonName: (
-      { detail },
-    ) => [
-      `${failed}: its common name is "${detail}"`,
-      "Issue one with a name in --peer-cert-allowed-cn, or add this name there.",
-    ],
-    allowedHost: (
-      { detail },
-    ) => [
-      `${failed}: its certificate is not valid for ${detail}`,
-      `Issue one for that host, or change --${port}-cert-allowed-hostname.`,
-    ],
-    cipher: (
-      { detail },
-    ) => [`cipher suite ${detail} is not among --cipher-suites`, "Add it there, or use TLS 1.3."],
-    version: () => [
-      "tls: client offered only unsupported versions or cipher suites",
-      "Compare both sides' --tls-min-version and --tls-max-version.",
-    ],
-    notTls: () => [
-      "it speaks plain HTTP, but this port expects TLS",
-      `Use an https:// URL there, or http:// in --listen-${port}-urls here.`,
-    ],
-    notPlain: () => [
-      "it speaks TLS, but this port expects plain HTTP",
-      `Use an http:// URL there, or https:// in --listen-${port}-urls here.`,
-    ],
-    refusedOurs: (
-      { detail },
-    ) => [
-      `it refuses ${checker}'s certificate: ${detail}`,
-      `Check the dates, hosts and usages of ${prefix}cert-file, and that the other side trusts its authority (${
-        port === "peer" ? authorities : "--cacert"
-      }).`,
-    ],
-    timeout: () => ["it did not finish the TLS handshake in time", "Check that it is a TLS client."],
-    hungUp: () => [
-      "it hung up during the TLS handshake",
-      `It only checks the port, or it does not accept ${prefix}cert-file.`,
-    ],
-    other: ({ detail }) => [detail, `Check its certificate against ${authorities} with openssl verify.`],
+    timeout: () => [SAY.slowHandshake(), SAY.checkClient()],
+    hungUp: () => [SAY.hungUp(), SAY.maybeProbe(prefix)],
+    other: ({ detail }) => [SAY.tlsError(detail), SAY.verifyIt(authorities)],
   }, problem);
-  return { cause: verbatim(cause), remedy: verbatim(remedy) };
+  return { cause, remedy };
 }

@@ -10,6 +10,14 @@ export const START_SENTENCES = {
     `couldn't find local name "${name}" in the initial cluster configuration, which calls this member's URL ${listed}; set --name to ${listed}, or correct the list`,
   urlNotAdvertised: (listed: string, advertised: string) =>
     `--initial-cluster has ${listed} but missing from --initial-advertise-peer-urls=${advertised}; make the two agree`,
+  nameOfOther: (listed: string, advertised: string, name: string) =>
+    `--initial-cluster has ${listed} but missing from --initial-advertise-peer-urls=${advertised}; make the two agree, or start it with --name ${name}, as the list calls it`,
+  urlNotListed: (advertised: string, listed: string) =>
+    `--initial-advertise-peer-urls has ${advertised} but missing from --initial-cluster=${listed}; make the two agree`,
+  duplicateUrl: (list: string, url: string, first: string, second: string) =>
+    `initial cluster ${list} has duplicate url (${url} of ${first} and ${second}); each member needs peer URLs of its own`,
+  notAnEntry: (entry: string, why: string) =>
+    `--initial-cluster: "${entry}": ${why}; write name=http://host:2380`,
   foundsAlone: (name: string) =>
     `${name} has a token but no --initial-cluster, so it founded a cluster of its own; to form one with others, list them all in --initial-cluster, and start each with a new --data-dir`,
   flagsIgnored: (flags: string) =>

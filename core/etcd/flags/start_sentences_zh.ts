@@ -9,6 +9,13 @@ export const START_SENTENCES_ZH: typeof START_SENTENCES = {
     `成员列表里没有 ${name}（couldn't find local name），它的地址在列表里属于 ${listed}。请把 --name 改成 ${listed}，或修改列表。`,
   urlNotAdvertised: (listed, advertised) =>
     `--initial-cluster 里写的是 ${listed}，--initial-advertise-peer-urls 却是 ${advertised}。请改成一致。`,
+  nameOfOther: (listed, advertised, name) =>
+    `--initial-cluster 里写的是 ${listed}，--initial-advertise-peer-urls 却是 ${advertised}，这个地址在列表里属于 ${name}。请改成一致，或把 --name 改成 ${name}。`,
+  urlNotListed: (advertised, listed) =>
+    `--initial-advertise-peer-urls 里有 ${advertised}，--initial-cluster 里写的却是 ${listed}。请改成一致。`,
+  duplicateUrl: (_list, url, first, second) =>
+    `${first} 和 ${second} 在成员列表里的地址都是 ${url}（duplicate url）。每个成员都要有自己的对等地址。`,
+  notAnEntry: (entry) => `--initial-cluster 里的“${entry}”格式不对。每一项都应写成 名字=http://主机:2380。`,
   foundsAlone: (name) =>
     `${name} 有令牌却没有 --initial-cluster，所以自己单独组成了集群。要与其他成员组成集群，请在 --initial-cluster 里列出全部成员，并各用一个新的 --data-dir 启动。`,
   flagsIgnored: (flags) => `数据目录里已有这个成员，所以忽略 ${flags}：它们只在首次启动时生效。`,

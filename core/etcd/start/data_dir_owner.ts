@@ -4,7 +4,8 @@ import { shortId } from "../../base/ids.ts";
 import type { MemberConfig } from "../flags/flags.ts";
 import type { MemberView } from "../../member/view/view.ts";
 import type { WalIdentity } from "../../member/wal/segment.ts";
-import { type Refusal, refusal } from "../../base/refusal.ts";
+import { type Refusal, refusalFor } from "../../base/refusal.ts";
+import { REFUSE } from "../refusal_sentences.ts";
 
 /**
  * A restart ignores the initial-* flags. But if the member in this directory has another name *and* other
@@ -21,11 +22,9 @@ export function refusalOfOwner(
   if (written === undefined || ["", "default", config.name].includes(written.name)) return null;
   if (!config.initialFlagsGiven.includes("initial-advertise-peer-urls")) return null;
   if (written.peerUrls.some((url) => config.advertisePeerUrls.includes(url))) return null;
-  return refusal(
-    `data-dir ${config.dataDir} was written by member "${written.name}" (${
-      shortId(identity.memberId)
-    }) of cluster ` +
-      `${shortId(identity.clusterId)} at ${written.peerUrls.join(",")}, not by "${config.name}"`,
-    "give this member a --data-dir of its own, or start it with that member's flags",
+  const id = shortId(identity.memberId), clusterId = shortId(identity.clusterId);
+  return refusalFor(
+    REFUSE.otherOwner(config.dataDir, written.name, id, clusterId, written.peerUrls.join(), config.name),
+    REFUSE.useOwnDataDir(),
   );
 }

@@ -16,7 +16,9 @@ function hintFor(
     ...[`--listen-client-urls=${url}:2379,http://127.0.0.1:2379`, `--advertise-client-urls=${url}:2379`],
     `--initial-cluster=${hosts.map((host, at) => `m${at}=http://${host}:2380`)}`,
   ];
-  return loopbackHint({ config: parseCommandLine(args, new Map()), flags: flagsOf(args), canBind }).join(
+  return loopbackHint({ config: parseCommandLine(args, new Map()), flags: flagsOf(args), canBind }).map((
+    { text },
+  ) => text).join(
     "\n",
   );
 }

@@ -6,7 +6,8 @@ import { Buffer } from "node:buffer";
 import tls from "node:tls";
 import type net from "node:net";
 import type { TlsFlags, TlsVersions } from "#core/etcd/flags/tls_flags.ts";
-import { type Refusal, refusal } from "#core/base/refusal.ts";
+import { type Refusal, refusalFor } from "#core/base/refusal.ts";
+import { REFUSE } from "#core/etcd/refusal_sentences.ts";
 import { type CertificatePair, expectPair, OwnCertificate } from "./own_certificate.ts";
 import { type PemKind, readPem } from "./pem.ts";
 import { RevocationList } from "./revocation_list.ts";
@@ -51,21 +52,16 @@ export async function readTls(
   if (files.kind === "refused") return files;
   const { cert, key, ca, diallingCert, diallingKey } = files;
   if (cert === undefined || key === undefined) {
-    return refusal(
-      `KeyFile and CertFile must both be present[key: ${keyFile}, cert: ${certFile}]`,
-      `name both --${flags.prefix}cert-file and --${flags.prefix}key-file`,
-    );
+    return refusalFor(REFUSE.halfPair(keyFile, certFile), REFUSE.nameBoth(flags.prefix));
   }
   try {
     expectPair({ cert, key });
     tls.createSecureContext({ cert, key, ...(ca === undefined ? {} : { ca }) });
   } catch (error) {
     const { message } = error as Error;
-    return refusal(
-      `${certFile} and ${keyFile} cannot be used: ${message}`,
-      /key too small/i.test(message)
-        ? "an RSA key needs at least 2048 bits, so issue a new certificate with a longer key"
-        : "name a certificate in PEM form and the key that belongs to it",
+    return refusalFor(
+      REFUSE.badPair(certFile, keyFile, message),
+      /key too small/i.test(message) ? REFUSE.useLongerKey() : REFUSE.namePair(),
     );
   }
   const revoked = flags.revocationFile === ""
@@ -168,7 +164,7 @@ export function readFile(path: string, kind: PemKind): Buffer | string {
 }
 
 export function refusalOfFile(path: string, flag: string, why: string): Refusal {
-  return refusal(`cannot use ${path} (--${flag}): ${why}`, "name a file in PEM form");
+  return refusalFor(REFUSE.badFile(path, flag, why), REFUSE.namePem());
 }
 
 /** The common name of the other side's verified certificate. */

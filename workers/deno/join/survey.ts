@@ -14,7 +14,7 @@ import type { ClusterAdmin } from "../client/cluster_admin.ts";
 import { probe } from "../diagnosis/probe.ts";
 import { dial } from "../net/dial.ts";
 import { askPeer } from "../peer/ask_peer.ts";
-import { errorLines, startLines } from "../restart/hints.ts";
+import { startLines } from "../restart/hints.ts";
 
 const ANSWER_MS_MAX = 4_000;
 /** The first member may have been started at the same moment. */
@@ -88,12 +88,12 @@ export async function survey(admin: ClusterAdmin, url: string): Promise<Survey |
   const programs = await Promise.all(voters.map(({ peerUrls }) => programAt(peerUrls)));
   if (programs.includes("etcd")) return CANNOT_JOIN.etcd(url);
   const down = voters.filter((_, at) => programs[at] !== "flotilla");
-  if (!await admin.hasQuorum()) return CANNOT_JOIN.noQuorum(url, down, errorLines(startLines(down, url)));
+  if (!await admin.hasQuorum()) return CANNOT_JOIN.noQuorum(url, down, startLines(down, url));
   if (voters.length - down.length < majorityOf(voters.length)) {
     return CANNOT_JOIN.peerPortClosed(url, down[0]!);
   }
   if (down.length > 0) {
-    return CANNOT_JOIN.voterDown(url, down[0]!, errorLines(startLines(down.slice(0, 1), url)));
+    return CANNOT_JOIN.voterDown(url, down[0]!, startLines(down.slice(0, 1), url));
   }
   const far = voters.flatMap(({ peerUrls }) => peerUrls).filter((one) => !isLoopback(hostIn(one)));
   const routes = (await Promise.all(far.map(routeTo))).filter((route) => route !== null);

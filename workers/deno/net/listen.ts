@@ -2,7 +2,9 @@
 
 import net from "node:net";
 import { type Endpoint, overlap } from "#core/etcd/flags/urls.ts";
-import { type Refusal, refusal } from "#core/base/refusal.ts";
+import { REFUSE } from "#core/etcd/refusal_sentences.ts";
+import type { Reason } from "#core/base/reason.ts";
+import { type Refusal, refusal, refusalFor } from "#core/base/refusal.ts";
 import { probeWhenIdle } from "./keep_alive.ts";
 
 export interface ListenAddress {
@@ -122,38 +124,29 @@ export function closeServer(server: net.Server): Promise<void> {
 
 function refusalOfOverlap({ endpoint, flag }: ListenAddress): Refusal | null {
   const own = [...listening.values()].find((other) => overlap(other.endpoint, endpoint));
-  return own === undefined ? null : refusal(
-    `cannot listen on ${endpoint.url} (--${flag}): it overlaps with this member's own ${own.endpoint.url} (--${own.flag})`,
-    own.flag === flag ? "keep only one of the two" : "give each of the two flags a port of its own",
+  return own === undefined ? null : refusalFor(
+    REFUSE.cannotListen(endpoint.url, flag, REFUSE.overlaps(own.endpoint.url, own.flag)),
+    own.flag === flag ? REFUSE.keepOne() : REFUSE.separatePorts(),
   );
 }
 
 function explain({ endpoint, flag }: ListenAddress, error: Error & { code?: string }): ListenRefusal {
-  const at = `cannot listen on ${endpoint.url} (--${flag})`;
+  const because = (why: string | Reason) => REFUSE.cannotListen(endpoint.url, flag, why);
   // Deno reports EADDRNOTAVAIL as EINVAL.
   switch (error.code === "EINVAL" && endpoint.scheme !== "unix" ? "EADDRNOTAVAIL" : error.code) {
     case "EADDRINUSE":
       return refusalOfOverlap({ endpoint, flag }) ?? {
-        ...refusal(`${at}: the port is taken`, "stop the process that uses it, or choose another port"),
+        ...refusalFor(because(REFUSE.portTaken()), REFUSE.freePort()),
         takenPortFlag: flag,
       };
     case "EINVAL":
-      return refusal(`${at}: the socket's path is too long`, "choose one of at most 100 bytes");
+      return refusal(because("the socket's path is too long").text, "choose one of at most 100 bytes");
     case "EACCES":
-      return refusal(
-        `${at}: this user may not listen on that port`,
-        "choose a port above 1023, or run with the required rights",
-      );
+      return refusalFor(because(REFUSE.portDenied()), REFUSE.useHighPort());
     case "EADDRNOTAVAIL":
     case "ENOTFOUND":
-      return {
-        ...refusal(
-          `${at}: this machine has no such address`,
-          "use an address of this machine, or 0.0.0.0 for all of them",
-        ),
-        isForeign: true,
-      };
+      return { ...refusalFor(because(REFUSE.foreignAddress()), REFUSE.useOwnAddress()), isForeign: true };
     default:
-      return refusal(`${at}: ${error.message}`, "choose another address");
+      return refusal(because(error.message).text, "choose another address");
   }
 }

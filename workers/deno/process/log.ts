@@ -160,11 +160,18 @@ export function writeLine(line: string): void {
 /**
  * Prints why the process is about to exit.
  * @param cause is never wrapped: it may be one of etcd's sentences, for which scripts wait even on a terminal.
+ * @param more.translation of both. On a terminal, it takes the remedy's place.
  */
-export function writeFatal(cause: string, remedy = "", fields: object = {}): void {
+export function writeFatal(
+  cause: string,
+  remedy = "",
+  { fields = {}, translation = null }: { readonly fields?: object; readonly translation?: string | null } =
+    {},
+): void {
   const line = remedy === "" ? cause : `${cause}; ${remedy}`;
   if (consoleLog !== null) consoleLog.write("fatal", "etcdmain", line, { msg: line, ...fields });
   else if (!Deno.stderr.isTerminal()) writeTo(Deno.stderr, `error: ${line}`);
+  else if (translation !== null) writeBlock(Deno.stderr, `error: ${cause}`, translation);
   else writeBlock(Deno.stderr, `error: ${cause}${remedy && ";"}`, remedy);
 }
 

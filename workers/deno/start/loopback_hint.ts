@@ -2,12 +2,13 @@
 // member can keep its ports at an address of its own there.
 
 import { FLOTILLA } from "#core/base/command_name.ts";
-import { listed } from "#core/base/language.ts";
-import { singleLine } from "#core/base/plain_text.ts";
+import { type Reason, verbatim } from "#core/base/reason.ts";
 import type { MemberConfig } from "#core/etcd/flags/flags.ts";
 import { isLoopback, isWildcardHost } from "#core/etcd/flags/urls.ts";
 import { flagText, type FlagValues, withoutSecrets } from "#core/etcd/join/remembered.ts";
 import { URL_FLAGS } from "#core/etcd/join/shorthand.ts";
+import { REFUSE } from "#core/etcd/refusal_sentences.ts";
+import { toldList } from "#core/etcd/story.ts";
 
 const IPV4 = /^\d+(\.\d+){3}$/;
 /** The host in "etcd0=http://10.0.1.10:2380". */
@@ -21,27 +22,26 @@ interface Attempt {
 }
 
 /** Empty if this machine has one of the cluster's addresses: then it is meant to run a member. */
-export function loopbackHint({ config, flags, canBind }: Attempt): string[] {
+export function loopbackHint({ config, flags, canBind }: Attempt): Reason[] {
   const listedHosts = config.initialCluster.match(HOST_IN_URL) ?? [];
   const ownHosts = [...config.listenPeerUrls, ...config.listenClientUrls].map(({ host }) => host);
   const hosts = [...new Set([...listedHosts, ...ownHosts])]
     .filter((host) => IPV4.test(host) && !isLoopback(host) && !isWildcardHost(host));
   if (hosts.length === 0 || hosts.some(canBind)) return [];
   const standIns = standInsOf(hosts);
-  const pairs = listed([...standIns].map(([host, standIn]) => `${standIn} for ${host}`));
+  const pairs = toldList([...standIns].map(([host, standIn]) => REFUSE.standIn(standIn, host)), "and");
   // The members of a tutorial all listen at 127.0.0.1:2379 too, which only one of them can have.
   const isFirst = config.initialCluster.includes(",") && ownHosts.includes(listedHosts[0]!);
   const shared = config.listenClientUrls.filter(({ host }) => !standIns.has(host)).map(({ url }) => url);
   const dropped = isFirst || shared.length === config.listenClientUrls.length ? [] : shared;
-  const sharing = shared.length === 0 ? "" : ` Only one member can also listen at ${listed(shared)}.`;
   // macOS has only 127.0.0.1 until others are added.
   const aliases = [...standIns.values()].filter((host) => !canBind(host));
   return [
-    `To run all members on this machine, use ${pairs} in the flags of each.${sharing}`,
-    ...aliases.length === 0 ? [] : ["First add those addresses:"],
-    ...aliases.map((host) => `  sudo ifconfig lo0 alias ${host}`),
-    ...flags === null ? [] : ["For this member, run:", `  ${commandWith(flags, standIns, dropped)}`],
-  ].map(singleLine);
+    REFUSE.useLoopback(pairs, toldList(shared, "and")),
+    ...aliases.length === 0 ? [] : [REFUSE.addAliases()],
+    ...aliases.map((host) => verbatim(`  sudo ifconfig lo0 alias ${host}`)),
+    ...flags === null ? [] : [REFUSE.runThis(), verbatim(`  ${commandWith(flags, standIns, dropped)}`)],
+  ];
 }
 
 /** 127.0.0.10 for 10.0.1.10. If the last numbers would not tell the members apart, 127.0.1.10. */
