@@ -12,6 +12,9 @@ import { MockMembers } from "./mock_members.ts";
 const COMMAND = `http://127.0.0.1:99/${"0".repeat(32)}`;
 const STARTED_OVER = /was started over/;
 
+const cutsOf = (own: string, others: readonly string[]) =>
+  others.flatMap((other) => [{ from: own, to: other }, { from: other, to: own }]);
+
 async function attach(page: Page, url: string, state = {}): Promise<MockMembers> {
   const members = Object.assign(new MockMembers(page), state);
   await connect(page, url, members.endpoints);
@@ -112,9 +115,7 @@ pageTest(
   "blank",
   async ({ page, url }) => {
     const { members, command } = await attachThrough(page, url, "view");
-    const cutsOf = (own: string, others: readonly string[]) =>
-      others.flatMap((other) => [{ from: own, to: other }, { from: other, to: own }]);
-    members.faults.set(1, { cuts: cutsOf("1", ["3", "2"]), delays: [], cutAtMs: 0 });
+    members.faults.set(1, { cuts: cutsOf("1", ["3", "2"]), delays: [], cutAtMs: 60_000 });
     members.beat(1);
     command.status.cuts = cutsOf("n1", ["n2", "n3"]);
     await page.getByRole("button", { name: "Reconnect" }).waitFor();
@@ -135,6 +136,53 @@ pageTest(
     await accountOf(page).getByText("You healed the network.").waitFor();
   },
 );
+
+pageWalk(
+  "a page that opens at a cut-off member waits for the others, and tells the partition as found",
+  1,
+  async ({ page, url }) => {
+    const members = Object.assign(new MockMembers(page), { leader: 2 }), account = accountOf(page);
+    const { tab } = page, toMembers = tab.onFetch, others = Promise.withResolvers();
+    members.faults.set(1, { cuts: cutsOf("1", ["2", "3"]), delays: [], cutAtMs: -60_000 });
+    tab.onFetch = async (address, init) => {
+      if (new URL(address).port !== "1") await others.promise;
+      const response = await toMembers(address, init);
+      const isCutOff = address === "http://127.0.0.1:1/v3/maintenance/status";
+      return isCutOff ? Response.json({ ...await response.json(), leader: 0 }) : response;
+    };
+
+    await connect(page, url, members.endpoints.slice(0, 1));
+    await page.getByText("Some members have yet to respond.").first().waitFor();
+    assert.doesNotMatch(await page.locator("body").innerText(), /too few|No leader/);
+    others.resolve();
+
+    await account.getByText("The page found n2 leading").waitFor();
+    await account.getByText("The page found the network split: n1 | n2, n3.").waitFor();
+    assert.doesNotMatch(await account.innerText(), /No member reported|You cut/);
+  },
+);
+
+pageWalk("the printed address shows no form while its command is being asked", 1, async ({ page, url }) => {
+  const status = Promise.withResolvers();
+  page.tab.onFetch = () => status.promise;
+
+  await page.goto(`${url}#/attach?${new URLSearchParams({ view: COMMAND })}`);
+
+  await page.getByText("Connecting.").waitFor();
+  await expect(page.getByLabel("Client URLs")).toHaveCount(0);
+  status.reject(new TypeError());
+  await page.getByLabel("Client URLs").waitFor();
+});
+
+pageWalk("an injected delay has a line, and so has its end", 1, async ({ page, url }) => {
+  const { command } = await attachThrough(page, url, "view"), account = accountOf(page);
+
+  command.status.delays = [{ from: "n3", to: "n1", delayMs: 1500 }, { from: "n1", to: "n3", delayMs: 200 }];
+  await account.getByText("Messages from n1, n3 are delayed by up to 1500 ms.").waitFor();
+  command.status.delays = [];
+
+  await account.getByText("The delay ended.").waitFor();
+});
 
 pageWalk("an added member is named, at once or when it starts", 1, async ({ page, url }) => {
   const members = await attach(page, url), account = accountOf(page);

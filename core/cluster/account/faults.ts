@@ -15,6 +15,7 @@ const OBSERVATIONS = [
   ...["silent", "back", "added", "addedLearner", "started", "promoted", "removed", "found", "noLeader"],
   ...["handedOver", "needsLogin", "wrote", "writeFailed", "read", "readFailed", "deleted", "deleteFailed"],
   ...["writeLost", "writeCommitted", "tookPart", "deletedNothing", "startedOver"],
+  ...["foundCuts", "delayed", "undelayed"],
 ];
 
 /** An action can repeat these for several members or links, under one heading. */

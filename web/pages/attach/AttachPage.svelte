@@ -89,18 +89,20 @@ setWords(words);
 setAttachment(attachment);
 const text = $derived(words.text);
 
-// The address that `cluster start` prints leads here.
-$effect(() => {
-  const control = LocalControl.at(router.place.query.get("control"));
-  void untrack(() => control && attachment.connectLocal(control))?.then((answers) => {
-    if (!answers) page.notice = () => text.runnerGone;
-  });
-});
+/** The form would promise that no request is sent, while one is under way. */
+let isConnecting = $state(false);
 
-// So does the address that `cluster view` prints.
+// The addresses that `cluster start` and `cluster view` print lead here.
 $effect(() => {
-  const control = LocalControl.at(router.place.query.get("view"));
-  void untrack(() => control && attachment.connectLocal(control));
+  const { query } = router.place;
+  const runner = LocalControl.at(query.get("control"));
+  const control = runner ?? LocalControl.at(query.get("view"));
+  if (control === null) return;
+  isConnecting = true;
+  void untrack(() => attachment.connectLocal(control)).then((answers) => {
+    isConnecting = false;
+    if (!answers && runner !== null) page.notice = () => text.runnerGone;
+  });
 });
 
 function connect(endpoints: readonly Endpoint[], login: Login | null): void {
@@ -125,7 +127,11 @@ const hostOrUrl = (endpoint: Endpoint) => (endpoint.startsWith("https:") ? endpo
 {:else}
   <div class="page-layout">
     <main class="region overflows">
-      <ConnectForm at={router.place.query.get("at") ?? ""} onconnect={connect} {text} />
+      {#if isConnecting}
+        <p role="status">{text.words.asking[0]}</p>
+      {:else}
+        <ConnectForm at={router.place.query.get("at") ?? ""} onconnect={connect} {text} />
+      {/if}
     </main>
   </div>
 {/if}

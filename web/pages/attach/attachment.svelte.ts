@@ -25,12 +25,11 @@ import {
   type Standing,
   standingOf,
 } from "./connection/attached_nodes.ts";
-import { type EventEntry, nodeNameOf, type ObservedEvent } from "./events/observed_events.ts";
+import { type EventEntry, nodeNameOf, type ObservedEvent, type TimedCuts } from "./events/observed_events.ts";
 import { FollowedWrite, type TracedLog } from "./events/followed_write.ts";
 import { captionOf, type KeyRequest, requestEvent, verdictEvent } from "./events/request_events.ts";
 import { decimalOf, type HexId, type ListedMember, readMembers } from "./connection/responses.ts";
 import type { Ballot } from "./connection/trace_watch.svelte.ts";
-import type { TimedCuts } from "./events/leaderless_clock.ts";
 import { EventSequencer } from "./events/event_sequencer.ts";
 import { type AlignedReport, isTrace, type Report, ReportAligner } from "./connection/report_aligner.ts";
 import { AgreedReplies } from "./connection/agreed_replies.ts";
@@ -347,6 +346,7 @@ export class Attachment {
       nodes: this.nodes,
       leader: this.leader,
       cuts: this.faultStatus?.cuts,
+      delays: this.faultStatus?.delays,
       lastCut: this.#lastCut(),
       polledAtMs: Math.min(...polled.map(({ polledAtMs }) => polledAtMs)),
       awaitsVotes: this.#awaitsVotes(),

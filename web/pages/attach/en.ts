@@ -174,6 +174,7 @@ export const attachEn = {
   measureDisk: "Measure your disk",
   words: {
     asking: ["Connecting.", "The cluster appears with the first response."],
+    awaited: ["Connecting.", "Some members have yet to respond."],
     nobody: ["No response.", "The page keeps retrying, and shows the cluster as soon as a member responds."],
     refused: ["This page is refused.", "A member responds, but needs a flag to admit this page."],
     login: ["Login required.", "The members respond, but show nothing without a login."],

@@ -6,16 +6,9 @@ import type { MemberId } from "#core/base/ids.ts";
 import { STORM_COUNT_MIN } from "#core/cluster/account/storms.ts";
 import { factsOfNodes, type Leadership } from "../connection/attached_nodes.ts";
 import type { MemberTimes } from "../connection/member_times.ts";
-import type { LinkCut } from "#core/cluster/network/links.ts";
 import type { HexId, Status } from "../connection/responses.ts";
-import type { ObservedEvent, Reading } from "./observed_events.ts";
+import type { ObservedEvent, Reading, TimedCuts } from "./observed_events.ts";
 import { reachesQuorum } from "#core/cluster/facts/cluster_facts.ts";
-
-/** The cuts as they have been since a moment. They name their members. */
-export interface TimedCuts {
-  readonly cuts: readonly LinkCut[];
-  readonly atMs: number;
-}
 
 export interface TimedReading extends Reading {
   /** Of the members that respond. */

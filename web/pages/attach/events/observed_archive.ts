@@ -47,10 +47,15 @@ export class ObservedArchive {
   #eventsOf(what: ObservedEvent): readonly Pick<ClusterEvent, "member" | "event" | "leaderlessMs">[] {
     const idOf = (name: string) => this.former.find((one) => one.name === name)?.id ?? name as MemberId;
     const nameOf = (id: MemberId) => this.former.find((one) => one.id === id)?.name ?? id;
-    if (what.kind === "links") {
+    if (what.kind === "links" || what.kind === "foundCuts") {
       const before = this.#cuts;
       this.#cuts = what.cuts.map(({ from, to }) => ({ from: idOf(from), to: idOf(to) }));
-      return linkActions(before, { cuts: this.#cuts, ids: what.names.map(idOf) })
+      const ids = what.names.map(idOf);
+      if (what.kind === "foundCuts") {
+        const names = sidesAmong(ids, this.#cuts).map((side) => side.map(nameOf).join(", "));
+        return [{ member: null, event: { kind: "operator", verb: what.kind, names } }];
+      }
+      return linkActions(before, { cuts: this.#cuts, ids })
         .map((action) => ({ member: null, event: operatorEvent(action, nameOf) }));
     }
     if (what.kind === "leads") {

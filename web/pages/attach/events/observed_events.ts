@@ -46,8 +46,15 @@ export type ObservedEvent =
   | { readonly kind: "noLeader" }
   /** No member reports its status. The cluster may still have a leader. */
   | { readonly kind: "leaderUnknown" }
-  /** `cluster start` reports other cuts than before. They name their members. */
-  | { readonly kind: "links"; readonly cuts: readonly LinkCut[]; readonly names: readonly string[] }
+  /** Other cuts than before; "foundCuts" were made before the page attached. They name their members. */
+  | {
+    readonly kind: "links" | "foundCuts";
+    readonly cuts: readonly LinkCut[];
+    readonly names: readonly string[];
+  }
+  /** Other injected delays than before. `words` are the longest, in milliseconds, and then the senders. */
+  | { readonly kind: "delayed"; readonly words: readonly string[] }
+  | { readonly kind: "undelayed" }
   | { readonly kind: "needsLogin"; readonly name: string }
   | { readonly kind: "silent"; readonly name: string }
   | { readonly kind: "back"; readonly name: string }
@@ -79,6 +86,14 @@ export interface Reading {
   readonly leader: Leadership | null;
   /** Unknown unless `cluster start` reports them. */
   readonly cuts?: readonly LinkCut[] | undefined;
+  readonly delays?: readonly { readonly from: string; readonly delayMs: number }[] | undefined;
+  readonly lastCut?: TimedCuts | null;
+}
+
+/** The cuts as they have been since a moment. They name their members. */
+export interface TimedCuts {
+  readonly cuts: readonly LinkCut[];
+  readonly atMs: number;
 }
 
 const EVENT_COUNT_MAX = 300;
@@ -91,7 +106,9 @@ export class EventObserver {
   #nodes: readonly AttachedNode[] | null = null;
   #led: Reading | null = null;
   #nextNumber = 1;
+  #attachedAtMs = 0;
   #cuts: readonly LinkCut[] = [];
+  #delayWords: readonly string[] = [];
   /** The newest term in which a leader, and a vote, were seen. */
   #ledTerm: number | null = null;
   #votedTerm: number | null = null;
@@ -115,10 +132,10 @@ export class EventObserver {
   takeMembers(reading: Reading, nowMs: number, lastHeardMs = (_id: HexId) => nowMs): void {
     if (this.#nodes === null) {
       if (!hasStatus(reading)) return;
+      this.#attachedAtMs = nowMs;
       this.#add(nowMs, { kind: "attached", members: reading.nodes.filter(({ id }) => id !== null).length });
       if (this.#isStartedOver) this.#add(nowMs, { kind: "startedOver" });
     }
-    const { cuts = this.#cuts } = reading;
     const nodes = reading.nodes.filter((node) => !this.#awaitsName(node, nowMs));
     const before = this.#nodes ?? nodes;
     const silent = nodes.filter(({ id, state }) =>
@@ -127,13 +144,7 @@ export class EventObserver {
     for (const { id, name } of silent.sort((a, b) => lastHeardMs(a.id!) - lastHeardMs(b.id!))) {
       this.#add(Math.min(lastHeardMs(id!), nowMs), { kind: "silent", name });
     }
-    if (textOf(cuts) !== textOf(this.#cuts)) {
-      this.#add(nowMs, {
-        kind: "links",
-        cuts: this.#cuts = cuts,
-        names: reading.nodes.map(({ name }) => name),
-      });
-    }
+    this.#addFaults(reading, nowMs);
     for (const [id, { node: { name, isLearner } }] of this.#newcomers) {
       if (reading.nodes.some((node) => node.id === id)) continue;
       // It was removed before it got a name.
@@ -143,6 +154,22 @@ export class EventObserver {
     }
     this.#addMemberEvents(before, nodes, nowMs);
     this.#nodes = nodes;
+  }
+
+  #addFaults({ nodes, cuts = this.#cuts, delays, lastCut }: Reading, nowMs: number): void {
+    const isHealed = cuts.length === 0 && this.#cuts.length > 0;
+    if (textOf(cuts) !== textOf(this.#cuts)) {
+      // A trace brings its cuts a moment after the first poll.
+      const isOlder = lastCut && lastCut.atMs < this.#attachedAtMs && textOf(lastCut.cuts) === textOf(cuts);
+      const isFound = this.#nodes === null || (isOlder && cuts.length > this.#cuts.length);
+      this.#cuts = cuts;
+      this.#add(nowMs, { kind: isFound ? "foundCuts" : "links", cuts, names: nodes.map(({ name }) => name) });
+    }
+    const words = delays === undefined ? this.#delayWords : wordsOf(delays);
+    if (words.join() === this.#delayWords.join()) return;
+    this.#delayWords = words;
+    if (words.length > 0) this.#add(nowMs, { kind: "delayed", words });
+    else if (!isHealed) this.#add(nowMs, { kind: "undelayed" });
   }
 
   #awaitsName(node: AttachedNode, nowMs: number): boolean {
@@ -173,8 +200,10 @@ export class EventObserver {
 
   takeLeader(after: Reading, nowMs: number, leaderlessMs?: number): void {
     if (this.#nodes === null || (this.#led !== null && !this.changesLeader(after))) return;
-    this.#led = after;
     const { leader, nodes } = after;
+    // The first member to respond may be cut off from a leader that the others follow.
+    if (this.#led === null && leader === null && nodes.some(({ state }) => state === "asking")) return;
+    this.#led = after;
     if (leader === null) return this.#add(nowMs, { kind: hasStatus(after) ? "noLeader" : "leaderUnknown" });
     const { term } = leader, seen = this.#ledTerm;
     const kind = seen === null
@@ -225,6 +254,12 @@ export class EventObserver {
 /** Two sources may list the same cuts in different orders. */
 function textOf(cuts: readonly LinkCut[]): string {
   return JSON.stringify(cuts.map(({ from, to }) => JSON.stringify([from, to])).sort());
+}
+
+function wordsOf(delays: NonNullable<Reading["delays"]>): readonly string[] {
+  if (delays.length === 0) return [];
+  const senders = new Set(delays.map(({ from }) => from).sort());
+  return [String(Math.max(...delays.map(({ delayMs }) => delayMs))), ...senders];
 }
 
 function responds({ state }: AttachedNode): boolean {

@@ -39,6 +39,7 @@ export function observedHeadline(
   if (process && (!process.running || process.paused)) return words.noLeader;
   if (isKnown && explainsItself(agreedFrame(attachment))) return null;
   if (isChanging) return words.changing;
+  if (leader === null && members.some(({ state }) => state === "asking")) return words.awaited;
   if (leader === null) return lostQuorum(attachment, words) ?? words.noLeader;
   const name = nodeNameOf(nodes, leader.id);
   if (leading?.state === "silent") return words.silentLeader(name, leader.term);

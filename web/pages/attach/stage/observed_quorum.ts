@@ -8,9 +8,9 @@ import { countVoters } from "../connection/attached_nodes.ts";
 
 /** Undefined while the voters are unknown, or all of them ask for a login. */
 export function observedQuorum(attachment: Attachment, text: AttachStrings): ReportedQuorum | undefined {
-  const { agreed: { nodes, leader, isChanging }, loginProblem, adviser } = attachment;
+  const { agreed: { nodes, leader, isChanging }, members, loginProblem, adviser } = attachment;
   const { answering, needed, voters } = countVoters(nodes);
-  if (voters === 0 || (answering === 0 && loginProblem)) return undefined;
+  if (!members?.length || (answering === 0 && loginProblem)) return undefined;
   // Voters that respond but do not follow the leader add no fault tolerance.
   const apart = adviser.situation.absent.filter(({ status, isLearner }) => status !== null && !isLearner);
   const caughtUp = caughtUpVoters(adviser.situation, adviser.findings.rounds);
@@ -24,6 +24,8 @@ export function observedQuorum(attachment: Attachment, text: AttachStrings): Rep
   function sentence(): string {
     if (isChanging) return text.words.changing[0]!;
     const hasQuorum = answering >= needed;
+    const isAwaited = nodes.some(({ id, state }) => id !== null && state === "asking");
+    if (isAwaited && (!hasQuorum || leader === null)) return text.words.awaited[0]!;
     if (leader === null && hasQuorum) return text.answersWithoutLeader(answering);
     if (leader !== null && apart.length > 0) return text.answersApart(answering, apart.length);
     const isLagging = hasQuorum && caughtUp.length < adviser.situation.working.length;
