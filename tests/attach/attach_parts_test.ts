@@ -585,3 +585,25 @@ function take(observer: EventObserver, reading, nowMs: number): void {
   observer.takeMembers(reading, nowMs);
   observer.takeLeader(reading, nowMs);
 }
+
+Deno.test("keys that differ only in what a reader cannot see look different, and can be typed as shown", () => {
+  const keys = [
+    "a b",
+    "a  b",
+    "a b ",
+    " a b",
+    "a\u00a0b",
+    "a\u3000b",
+    "ab",
+    "a\u200bb",
+    "caf\u00e9",
+    "cafe\u0301",
+  ];
+  const asSeen = (text: string) => text.replace(/\s+/g, " ").trim().replaceAll("\u200b", "").normalize();
+
+  const shown = keys.map((key) => shownKey(encodeKey(key)));
+
+  assert.equal(new Set(shown.map(asSeen)).size, keys.length);
+  assert.deepEqual(shown.map(encodeKey), keys.map(encodeKey));
+  assert.deepEqual([shown[0], shown[8]], ["a b", "café"]);
+});

@@ -58,6 +58,14 @@ await privateCases(import.meta, {
     await open("member --name infra2 --lang en").says(/==> Resuming infra2/);
   },
 
+  async "under a Chinese locale, cluster start has no English sentence"(bench) {
+    const terminal = new Terminal(bench, "flotilla cluster start --members 1", undefined, CHINESE);
+
+    await terminal.says(/infra1 已启动[^]*集群已就绪[^]*观察集群：[^]*实时视图/);
+
+    assert.deepEqual(englishIn(terminal.text.replace(/Waiting for .*/g, "")), []);
+  },
+
   async "a member's log stays English in a pipe, and a wrong --lang is refused"(bench) {
     const laptop = new Laptop(bench);
 

@@ -18,15 +18,17 @@ import { STORY_SENTENCES_ZH } from "#core/etcd/story_sentences_zh.ts";
 import { lineIn, refusalInChinese, withCommandLines } from "#core/etcd/terminal_text.ts";
 import { localeLanguage } from "#workers/deno/process/language.ts";
 import { Log, terminalRows } from "#workers/deno/process/log.ts";
-import { RUN_SENTENCES_ZH } from "#workers/tools/local_cluster/sentences_zh.ts";
+import { phraseIn, RUN_SENTENCES_ZH } from "#workers/tools/local_cluster/sentences_zh.ts";
+import { CLUSTER_SENTENCES_ZH } from "#workers/tools/local_cluster/start_sentences_zh.ts";
+import { describeChanges } from "#workers/tools/local_cluster/status_changes.ts";
 
 /** Two English words in a row, outside commands. */
 const ENGLISH =
-  /^(?!  ).*(?<![\w-])(?!member add|ctl member|member list|flotilla ctl|openssl )[a-z]+ [a-z]+/im;
+  /^(?! {2}).*(?<![\w-])(?!member add|ctl member|member list|flotilla ctl|openssl )[a-z]+ [a-z]+/im;
 
 Deno.test("tables that are phrased together share no kind", () => {
   const memberTables = [SHARED_SENTENCES_ZH, LOG_SENTENCES_ZH, TLS_SENTENCES_ZH, REFUSAL_SENTENCES_ZH];
-  for (const tables of [memberTables, [RUN_SENTENCES_ZH]]) {
+  for (const tables of [memberTables, [SHARED_SENTENCES_ZH, RUN_SENTENCES_ZH, CLUSTER_SENTENCES_ZH]]) {
     const kinds = [...tables, STORY_SENTENCES_ZH].flatMap(Object.keys);
 
     assert.deepEqual(kinds.filter((kind, at) => kinds.indexOf(kind) !== at), []);
@@ -140,4 +142,20 @@ Deno.test("the mistakes of a first start are told wholly in Chinese", () => {
 Deno.test("a refusal without a Chinese cause stays wholly English", () => {
   assert.equal(refusalInChinese(refusal("the disk failed", "repair it")), null);
   assert.equal(refusalInChinese(refusalFor(verbatim("the disk failed"), SAY.start("a"))), null);
+});
+
+Deno.test("cluster start tells its events in either language", () => {
+  const members = ["a", "b", "c"].map((name) => ({ name, running: true, paused: false, isLearner: false }));
+  const before = { members, cuts: [], delays: [], wiped: [], unmanaged: [], leader: "a" };
+  const cuts = ["b", "c"].flatMap((far) => [{ from: "a", to: far }, { from: far, to: "a" }]);
+  const now = { ...before, members: members.with(2, { ...members[2], running: false }), cuts, leader: null };
+
+  const lines = describeChanges(before, now, () => null);
+
+  assert.deepEqual(lines.map(phraseIn("zh")), [
+    "c 已停止。",
+    "a 与 b 和 c 之间的网络已切断。",
+    "集群在等待多数派：3 个成员中有 1 个可以访问，需要 2 个。",
+  ]);
+  assert.equal(lines[1].text, "The network is cut from a to b and c, in both directions.");
 });

@@ -123,5 +123,6 @@ export async function askRunner(
   clearTimeout(silence);
   const last = lines.pop() ?? "";
   if (last === "ok") return lines;
-  throw new ClusterError(/^error: (.*)/.exec(last)?.[1] ?? RUN.noRunner(verb, address));
+  const error = /^error: (.*)/.exec(last)?.[1];
+  throw new ClusterError(error === undefined ? RUN.noRunner(verb, address) : RUN.fromRunner(error));
 }

@@ -3,10 +3,13 @@
 import { appendFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parsedJson } from "#core/base/json.ts";
+import type { Language } from "#core/base/language.ts";
+import type { Reason } from "#core/base/reason.ts";
 import { errorText } from "#core/base/refusal.ts";
 import type { LocalStatus } from "#core/cluster/local_status.ts";
 import { terminalRows } from "../../deno/process/log.ts";
 import type { ClusterOperator } from "./cluster_operator.ts";
+import { phraseIn } from "./sentences_zh.ts";
 import { describeChanges } from "./status_changes.ts";
 
 const WARNING_COUNT_MAX = 100;
@@ -18,17 +21,22 @@ export class EventLines {
   readonly folder: string;
   readonly #operator: ClusterOperator;
   readonly #write: (line: string) => void;
+  readonly #phrase: (sentence: Reason) => string;
   readonly #opened = new Set<string>();
   readonly #warnings = new Set<string>();
   #status: LocalStatus;
   #isCheckDue = false;
 
   /** Call this before the members start. */
-  constructor(operator: ClusterOperator, write: (line: string) => void) {
+  constructor(
+    operator: ClusterOperator,
+    { write, language }: { write: (line: string) => void; language: Language },
+  ) {
     const { runner, template } = operator.cluster;
     this.folder = template === null || template.folder === "." ? "logs.flotilla" : template.folder;
     this.#operator = operator;
     this.#write = write;
+    this.#phrase = phraseIn(language);
     this.#status = operator.status;
     runner.divert = {
       // A Procfile's other processes, such as an application, print as they do under goreman.
@@ -56,7 +64,8 @@ export class EventLines {
         running || this.#status.members.some((member) => member.name === name);
       const status = { ...now, members: now.members.filter(exists) };
       if (cluster.runner.isClosed) return;
-      describeChanges(this.#status, status, (name) => cluster.exitOf(name)?.cause ?? null).forEach(this.say);
+      const changes = describeChanges(this.#status, status, (name) => cluster.exitOf(name)?.cause ?? null);
+      changes.map(this.#phrase).forEach(this.say);
       this.#status = status;
     });
   }

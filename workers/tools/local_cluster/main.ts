@@ -86,7 +86,7 @@ own, and those behind a login or client certificates, take only status.`,
     lang: {
       choices: LANG_FLAG.lang.choices,
       ignores: LANG_FLAG.lang.ignores,
-      help: "run, view: language of the output; at a terminal, the locale sets it",
+      help: "start, run, view: language of the output; at a terminal, the locale sets it",
     },
     learner: { help: "run add: add a learner" },
     user: {
@@ -116,8 +116,8 @@ async function main({ flags, operands, program }: ArgumentsOf<typeof CLUSTER>): 
   expect(!flags.learner || (verb === "run" && rest[0] === "add"), "--learner applies only to run add");
   expect(flags.user === null || verb === "run", "--user applies only to run");
   expect(!isForEtcd || verb === "start" || verb === "exec", "only start and exec take etcd's flags");
-  const isTranslated = verb === "run" || verb === "view";
-  expect(flags.lang === null || isTranslated, "--lang applies only to run and view");
+  const isTranslated = ["start", "run", "view"].includes(verb);
+  expect(flags.lang === null || isTranslated, "--lang applies only to start, run and view");
   // A script may read either stream.
   const isAllOnTerminal = isTranslated && Deno.stderr.isTerminal();
   const language = flags.lang ?? (isAllOnTerminal ? languageAt(Deno.stdout) : "en");
@@ -127,7 +127,7 @@ async function main({ flags, operands, program }: ArgumentsOf<typeof CLUSTER>): 
         console.log(`valid procfile detected (${processNamesIn(procfileOf(flags.f)).sort().join(", ")})`);
         return 0;
       case "start":
-        return await start(flags, port, rest, isForEtcd ? passed : []);
+        return await start(flags, { port, language }, rest, isForEtcd ? passed : []);
       case "exec": {
         const end = isForEtcd ? [...passed, "--"].indexOf("--") : -1;
         expect(rest.length === 0 && end + 1 < passed.length, "exec needs a command after --");
@@ -142,14 +142,15 @@ async function main({ flags, operands, program }: ArgumentsOf<typeof CLUSTER>): 
     }
   } catch (error) {
     if (!(error instanceof ClusterError)) throw error;
-    console.error(phraseIn(language)(RUN.error(error.reason)));
+    // An error that exists only in English keeps its English label.
+    console.error(phraseIn(error.reason.kind === "" ? "en" : language)(RUN.error(error.reason)));
     return 1;
   }
 }
 
 function start(
   flags: Flags,
-  controlPort: number,
+  { port: controlPort, language }: { port: number; language: Language },
   names: readonly string[],
   etcdFlags: readonly string[],
 ): Promise<number> {
@@ -183,6 +184,7 @@ function start(
     needsPortFlag: flags.p !== null || controlPort === 0,
     opensPage: flags.open,
     isJson: flags.json,
+    language,
     isPlain: members.length > 0 && !flags["raw-logs"] &&
       (flags.json ? Deno.stderr : Deno.stdout).isTerminal(),
     write: outputOf(flags).write,

@@ -6,6 +6,7 @@ import type { Reason } from "#core/base/reason.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { HandCluster } from "./hand_cluster.ts";
 import type { LocalCluster } from "./local_cluster.ts";
+import { whyNotAllServing } from "./probes.ts";
 import type { WaitOptions } from "./waiting.ts";
 import { RUN } from "./sentences.ts";
 
@@ -67,8 +68,10 @@ export class ProcfileLinks {
   async #find(): Promise<void> {
     await this.#members.refresh();
     if (this.#members.isFound) return;
-    const isAnyRunning = this.#cluster.awake.length > 0;
-    throw new ClusterError(isAnyRunning ? RUN.takesNoFaults() : RUN.noneRunning());
+    const { awake } = this.#cluster;
+    if (awake.length === 0) throw new ClusterError(RUN.noneRunning());
+    // A member that is still starting has not opened its port for faults.
+    throw new ClusterError(await whyNotAllServing(awake) === null ? RUN.takesNoFaults() : RUN.notServing());
   }
 
   #copyLinks(): void {

@@ -64,6 +64,8 @@ export const RUN_SENTENCES = {
   linksAreCut: () => "links are cut",
 
   error: (text: string) => `error: ${text}`,
+  /** `cluster start` has phrased it in the language of the request. */
+  fromRunner: (text: string) => text,
   needsVerb: () => "run needs a command, such as status or fail infra1; --help lists them",
   unknownVerb: (verb: string, verbs: string) => `unknown command "${verb}"; there are ${verbs}`,
   needsName: (verb: string) => `${verb} needs the name of a member or a process`,
@@ -88,6 +90,7 @@ export const RUN_SENTENCES = {
   notForProcfile: (what: string) =>
     `the ${what} of a Procfile's members cannot be changed; use cluster start --members 3`,
   noneRunning: () => "no member of this Procfile is running",
+  notServing: () => "the members do not serve clients yet; try again when the cluster is ready",
   isRunning: (name: string) => `${name} is already running`,
   isNotRunning: (name: string) => `${name} does not run`,
   notRestarted: (process: string, why: string) => `${process} was not restarted: ${why}`,

@@ -3,9 +3,11 @@
 import { FLOTILLA } from "#core/base/command_name.ts";
 import type { Language } from "#core/base/language.ts";
 import { phrased, type Reason } from "#core/base/reason.ts";
+import { SHARED_SENTENCES_ZH } from "#core/etcd/diagnosis/sentences_zh.ts";
 import type { FAULT_OBJECTIONS } from "#core/etcd/link_faults.ts";
 import { STORY_SENTENCES_ZH } from "#core/etcd/story_sentences_zh.ts";
 import type { RUN_SENTENCES } from "./sentences.ts";
+import { CLUSTER_SENTENCES_ZH } from "./start_sentences_zh.ts";
 
 const NEEDS_START = `需要由 ${FLOTILLA} cluster start 启动的集群。`;
 const CHANGES: Readonly<Record<string, string>> = { add: "添加", remove: "移除", promote: "晋升" };
@@ -67,6 +69,7 @@ export const RUN_SENTENCES_ZH: typeof RUN_SENTENCES & typeof FAULT_OBJECTIONS = 
   linksAreCut: () => "有链路被切断",
 
   error: (text) => `错误：${text}`,
+  fromRunner: (text) => text,
   needsVerb: () => "run 后面需要一个命令，例如 status 或 fail infra1；--help 会列出全部命令",
   unknownVerb: (verb, verbs) => `没有“${verb}”这个命令；可用的有 ${verbs}`,
   needsName: (verb) => `${verb} 需要成员或进程的名称`,
@@ -87,6 +90,7 @@ export const RUN_SENTENCES_ZH: typeof RUN_SENTENCES & typeof FAULT_OBJECTIONS = 
   mustNotRejoin: (name) => `${name} 丢失了数据，不能用原来的 ID 重新加入；请先移除 ${name}，再添加新成员`,
   notForProcfile: (what) => `不能改变 Procfile 成员的${FIXED[what]}；请改用 cluster start --members 3`,
   noneRunning: () => "这个 Procfile 的成员都没有运行",
+  notServing: () => "成员还没有开始服务客户端；请等集群就绪后再试",
   isRunning: (name) => `${name} 已经在运行`,
   isNotRunning: (name) => `${name} 没有运行`,
   notRestarted: (process, why) => `没有重启 ${process}：${why}`,
@@ -133,7 +137,12 @@ export const RUN_SENTENCES_ZH: typeof RUN_SENTENCES & typeof FAULT_OBJECTIONS = 
   faultsByProxy: () => "只能从成员所在的机器注入故障；请在那里运行命令，不要经过代理",
 };
 
-const CHINESE = { ...STORY_SENTENCES_ZH, ...RUN_SENTENCES_ZH };
+const CHINESE = {
+  ...SHARED_SENTENCES_ZH,
+  ...STORY_SENTENCES_ZH,
+  ...RUN_SENTENCES_ZH,
+  ...CLUSTER_SENTENCES_ZH,
+};
 
 export function phraseIn(language: Language): (sentence: Reason) => string {
   return (sentence) => language === "zh" ? phrased(sentence, CHINESE) : sentence.text;

@@ -3,6 +3,8 @@
 import { join } from "node:path";
 import { Reminders } from "#core/etcd/diagnosis/reminders.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
+import type { Language } from "#core/base/language.ts";
+import type { Reason } from "#core/base/reason.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 import { openBrowser } from "../../command/site/open_browser.js";
 import { ctlCommand } from "#core/etcd/usage_hints.ts";
@@ -15,6 +17,9 @@ import { EventLines } from "./event_lines.ts";
 import { lackOfMajority } from "./status_changes.ts";
 import { PageControl } from "./page_control.ts";
 import { alarmsOf } from "./probes.ts";
+import { RUN } from "./sentences.ts";
+import { phraseIn } from "./sentences_zh.ts";
+import { REPORT } from "./start_sentences.ts";
 import { dataLocation, describeFailures, startProcesses } from "./startup.ts";
 import { unmanagedLines } from "./status_text.ts";
 import { withNotices } from "../../deno/process/notices.ts";
@@ -34,6 +39,7 @@ export interface StartOptions {
   readonly isJson: boolean;
   /** Prints a line for each event instead of the members' logs. */
   readonly isPlain: boolean;
+  readonly language: Language;
   /** Prints everything else. */
   readonly write: (line: string) => void;
 }
@@ -59,22 +65,25 @@ export async function runCluster(operator: ClusterOperator, options: StartOption
     await Promise.all([shutDown(operator), page.close()]);
   }
   if (code === null) {
-    options.write(`\nThe cluster has stopped.${template ? ` Its data is in ${dataLocation(cluster)}.` : ""}`);
+    options.write(
+      `\n${phraseIn(options.language)(REPORT.hasStopped(template ? dataLocation(cluster) : ""))}`,
+    );
   }
   return code ?? 0;
 }
 
 async function bringUp(operator: ClusterOperator, options: StartOptions, pageUrl: string): Promise<void> {
   const { cluster } = operator, { runner, template } = cluster;
-  const events = options.isPlain ? new EventLines(operator, options.write) : null;
+  const phrase = phraseIn(options.language);
+  const events = options.isPlain ? new EventLines(operator, options) : null;
   const logs = events && join(events.folder, template === null ? "*.log" : "infra*.log");
-  if (logs !== null) options.write(`Starting the members. Their logs go to ${logs}`);
-  else if (template !== null) options.write(`Starting the members with ${flagsOf(cluster)}`);
+  if (logs !== null) options.write(phrase(REPORT.startsMembers(logs)));
+  else if (template !== null) options.write(phrase(REPORT.startsWith(flagsOf(cluster))));
   const reminders = new Reminders();
   const onWait = (notice: string) => {
     const lack = events && lackOfMajority(operator.status);
-    if (lack && !reminders.isDue(lack, performance.now())) return;
-    console.error(`\n${lack ?? notice}\nLive view: ${pageUrl}\n`);
+    if (lack && !reminders.isDue(lack.text, performance.now())) return;
+    console.error(`\n${lack ? phrase(lack) : notice}\n${phrase(REPORT.viewAt(pageUrl))}\n`);
   };
   if (events !== null) void operator.follow(events.say, () => {});
   else if (cluster.members.length > 0) void operator.follow(options.write);
@@ -91,7 +100,7 @@ async function bringUp(operator: ClusterOperator, options: StartOptions, pageUrl
   console.log(
     options.isJson
       ? JSON.stringify({ ...operator.status, controlPort, liveView: pageUrl })
-      : summary(operator, { pageUrl, runCommand, alarms, logs }),
+      : summary(operator, { pageUrl, runCommand, alarms, logs, phrase }),
   );
   if (options.opensPage) openBrowser(pageUrl);
 }
@@ -115,7 +124,8 @@ export function flagsOf({ template }: LocalCluster): string {
 
 function summary(
   { status, cluster }: ClusterOperator,
-  { pageUrl, runCommand, alarms, logs }: {
+  { pageUrl, runCommand, alarms, logs, phrase }: {
+    phrase: (sentence: Reason) => string;
     logs: string | null;
     pageUrl: string;
     runCommand: string;
@@ -137,34 +147,31 @@ function summary(
     ...(status.hasRelays ? ["add", "remove"] : []),
   ];
   const notes = [
-    ...alarms.map((alarm) =>
-      `The ${alarm} alarm is active: puts fail until you fix its cause and run ${FLOTILLA} ctl alarm disarm.`
-    ),
-    ...status.wiped.map((name) =>
-      `${name} has lost its data and stays down. Replace it: ${runCommand} remove ${name}, then add.`
-    ),
-    ...unmanagedLines(status).map(({ text }) => text),
-  ];
+    ...alarms.map((alarm) => REPORT.alarmIsOn(alarm)),
+    ...status.wiped.map((name) => REPORT.staysDown(name, runCommand)),
+    ...unmanagedLines(status),
+  ].map(phrase);
+  const rows = [
+    ...(status.hasRelays ? [REPORT.flagsRow(flagsOf(cluster))] : []),
+    ...(logs === null ? [] : [REPORT.logsRow(logs)]),
+    REPORT.writeRow(`${ctlCommand(voters.map(({ clientUrl }) => clientUrl))} put hello world`),
+    REPORT.breakRow(`${runCommand} ${fault} ${victim}`),
+    REPORT.otherFaultsRow(otherFaults.join(", ")),
+    REPORT.watchRow(pageUrl),
+    ...(cluster.template?.runsEtcd ? [] : [REPORT.otherViewRow()]),
+  ].map(phrase);
   return [
-    "\nThe cluster is ready. Ctrl-C stops it.\n",
+    `\n${phrase(REPORT.isReady())}\n`,
     ...members.map(({ name, clientUrl, site, isLearner }) =>
       [
         `  ${name.padEnd(width)}`,
         clientUrl,
-        ...(hasSites ? [`site ${site}`] : []),
-        ...(isLearner ? ["learner"] : []),
+        ...(hasSites ? [phrase(REPORT.atSite(site))] : []),
+        ...(isLearner ? [phrase(RUN.learner())] : []),
       ].join("  ")
     ),
     ...(notes.length > 0 ? ["", ...notes] : []),
     "",
-    ...(status.hasRelays ? [`Flags:        ${flagsOf(cluster)}`] : []),
-    ...(logs === null ? [] : [`Logs:         ${logs}    (--raw-logs prints them here)`]),
-    `Write to it:  ${ctlCommand(voters.map(({ clientUrl }) => clientUrl))} put hello world`,
-    `Break it:     ${runCommand} ${fault} ${victim}`,
-    `              (also: ${otherFaults.join(", ")})`,
-    `Watch it:     ${pageUrl}`,
-    ...(cluster.template?.runsEtcd
-      ? []
-      : ["              (or enter a member's URL in the web UI's live view)"]),
+    ...rows,
   ].join("\n");
 }

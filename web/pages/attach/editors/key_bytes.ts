@@ -1,12 +1,18 @@
 // Converts between etcd's base64 and text that a reader can read and type.
 
 import { base64Encode } from "@bufbuild/protobuf/wire";
+import { utf8 } from "#core/base/bytes.ts";
+import { escapedByte } from "#core/base/shell_word.ts";
 import { beginning, bytesOfKeyText, keyText, valueText } from "#core/base/printed_key.ts";
 import { prefixEnd as prefixEndBytes } from "#core/member/kv/requests.ts";
 
-/** Formats a key as text. `encodeKey` reverses this unless the text was truncated. */
+/** A space that is first, last or follows another, any other kind of space, and characters without a width. */
+const EASILY_MISSED = /^ | $|(?<= ) |[^\S ]|\p{Default_Ignorable_Code_Point}/gu;
+const NOT_ASCII = /[^ -~]/gu;
+
+/** Formats a key as text, so that different keys look different. `encodeKey` reverses this unless the text was truncated. */
 export function shownKey(base64: string, lengthMax = 200): string {
-  return shown(base64, lengthMax, keyText);
+  return shown(base64, lengthMax, distinctText);
 }
 
 export function shownValue(base64: string, lengthMax = 200): string {
@@ -34,6 +40,13 @@ export function bytesOf(base64: string): Uint8Array {
   } catch {
     return new Uint8Array(0);
   }
+}
+
+function distinctText(key: Uint8Array): string {
+  const asBytes = (character: string) => [...utf8(character)].map(escapedByte).join("");
+  const text = keyText(key).replace(EASILY_MISSED, asBytes);
+  // "e" with a combining accent looks like "é".
+  return text === text.normalize() ? text : text.replace(NOT_ASCII, asBytes);
 }
 
 function shown(base64: string, lengthMax: number, decode: (bytes: Uint8Array) => string): string {
