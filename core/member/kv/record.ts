@@ -107,6 +107,11 @@ export class KvRecord {
     return this.valueBytes === 0 ? EMPTY_BYTES : this.bytes.subarray(this.#valueStart, this.#valueEnd);
   }
 
+  /** Within `bytes`. */
+  get valueStart(): number {
+    return this.#valueStart;
+  }
+
   get valueBytes(): number {
     return this.#valueEnd - this.#valueStart;
   }

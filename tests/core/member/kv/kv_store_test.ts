@@ -5,6 +5,7 @@ import { Buffer } from "node:buffer";
 import { storedPairsOf } from "#core/member/kv/stored_pairs.ts";
 import { Prng } from "#core/base/prng.ts";
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
+import type { KeyValue } from "#core/member/kv/requests.ts";
 import { deleteRangeRequest, KvStore, prefixEnd, putRequest, rangeRequest } from "#core/member/kv/mod.ts";
 import {
   applyAll,
@@ -285,23 +286,48 @@ Deno.test("changes are returned by revision from any point that is not compacted
   assert.throws(() => [...store.changesSince(2)], /compacted up to 3/);
 });
 
-Deno.test("a range that is sorted by value has the order of a plain stable sort, whatever the values share", () => {
+Deno.test("a sorted range has the order of a plain stable sort, whatever the values share", () => {
   const prng = new Prng(1);
-  for (const [count, common] of [[40, ""], [40, "same"], [9_000, "{"]] as const) {
+  const comparisons = {
+    value: (a: KeyValue, b: KeyValue) => Buffer.compare(a.value, b.value),
+    version: (a: KeyValue, b: KeyValue) => a.version - b.version,
+    create: (a: KeyValue, b: KeyValue) => a.createRevision - b.createRevision,
+    mod: (a: KeyValue, b: KeyValue) => a.modRevision - b.modRevision,
+  };
+  for (const [count, common] of [[1, ""], [12, ""], [40, ""], [40, "same"], [9_000, "{"]] as const) {
     const store = new KvStore();
-    // The parts make values differ within the rank, within the head, and only after it.
-    const part = () => prng.pick(["", "\0", "a", "é", "b".repeat(6), "c".repeat(300)]);
-    for (let at = 0; at < count; at++) store.apply(put(`k${at}`, common + part() + part() + part()));
+    // The parts make values that are equal, that begin other values, and that share more than is skipped at once.
+    const letter = () => String.fromCharCode(prng.below(128));
+    const part = () => prng.pick(["", "\0", letter(), "é", "b".repeat(6), "c".repeat(300)]);
+    for (let at = 0; at < count; at++) {
+      store.apply(put(`k${prng.below(2 * count)}`, common + part() + part() + part()));
+    }
     const byKey = range(store, "k", "l").kvs;
 
-    for (const [sortOrder, sign] of [["ascend", 1], ["descend", -1]] as const) {
-      const { kvs } = range(store, "k", "l", { sortTarget: "value", sortOrder });
+    for (const sortTarget of ["value", "version", "create", "mod"] as const) {
+      for (const [sortOrder, sign] of [["ascend", 1], ["descend", -1]] as const) {
+        const { kvs } = range(store, "k", "l", { sortTarget, sortOrder });
 
-      const expected = byKey.toSorted((a, b) => sign * Buffer.compare(a.value, b.value));
-      const wrongAt = kvs.findIndex((kv, at) => kv.modRevision !== expected[at].modRevision);
-      assert.deepEqual([kvs.length, wrongAt], [count, -1], `${count} values, ${sortOrder}`);
+        const expected = byKey.toSorted((a, b) => sign * comparisons[sortTarget](a, b));
+        const wrongAt = kvs.findIndex((kv, at) => kv.modRevision !== expected[at].modRevision);
+        assert.deepEqual(
+          [kvs.length, wrongAt],
+          [byKey.length, -1],
+          `${count}, ${sortOrder} by ${sortTarget}`,
+        );
+      }
     }
   }
+});
+
+Deno.test("sorting a few large values that differ only at their ends takes many steps", () => {
+  const store = new KvStore();
+  for (let at = 0; at < 200; at++) store.apply(put(`k${at}`, `${at % 20}${"x".repeat(100_000)}${200 - at}`));
+  const request = rangeRequest({ key: utf8("k"), rangeEnd: utf8("l"), sortTarget: "value" });
+
+  const stepCount = [...store.readInSteps(request)].length;
+
+  assert(stepCount >= 10, `${stepCount} steps`);
 });
 
 Deno.test("a read of one key gives the same response at once as in steps", () => {
