@@ -9,6 +9,8 @@ import { experimentOn, trialClusterOf } from "#core/teaching/timing/experiment.t
 import { printAddress, readAddress } from "#core/teaching/timing/experiment_address.ts";
 import { figuresOf } from "#core/teaching/timing/failover_figures.ts";
 import { crashLeader } from "#core/teaching/timing/failover_trials.ts";
+import { isCrashesPlace } from "#web/addresses/crashes.ts";
+import { parseHash } from "#web/addresses/place.ts";
 import { nextPages } from "#web/pages/lessons/next_pages.ts";
 import { dotNear, dotsOf, rulerFor } from "#web/pages/timing/plot.ts";
 import { frameOf, newRun } from "../web/stage/staged_runs.ts";
@@ -27,10 +29,21 @@ Deno.test("an address is read as people write it", () => {
   ];
 
   for (const query of spellings) assert.equal(printAddress(read(query)), printed, query);
+  for (const sizes of ["3, 5 nodes", "3 nodes,5 nodes", "3节点，5节点", "三、五"]) {
+    assert.equal(printAddress(read(`n=${sizes}`)), "n=3,5&seed=1&v=6", sizes);
+  }
   assert.equal(
     printAddress(read("n=London 2, Paris 1&rtt=9")),
     "n=London=2,Paris=1&rtt=London-Paris=9&seed=1&v=6",
   );
+});
+
+Deno.test("a full-width question mark, as a Chinese keyboard types it, begins the query", () => {
+  for (const hash of ["#/watch/crashes？n=5", "#/watch/crashes%EF%BC%9Fn=5"]) {
+    const place = parseHash(hash);
+    assert.deepEqual([isCrashesPlace(place), place.query.get("n")], [true, "5"], hash);
+  }
+  assert.equal(parseHash("#/possible?q=会吗？").query.get("q"), "会吗？");
 });
 
 Deno.test("lesson 2 ends with an experiment on two ranges of timeouts", () => {
@@ -51,6 +64,8 @@ Deno.test("a mistake in an address is named, and gives no experiment", () => {
     "preset=etcd&heartbeat=60": "impossible heartbeat=60",
     "without=randomTimeouts&timeouts=150-300": "impossible timeouts=150-300",
     "rtt=1,000": "unreadable rtt=1,000",
+    "n=2+1&rtt=A-B=2,local=40": "unreadable rtt=A-B=2,local=40",
+    "n=2+1&rtt=A-A=40": "unreadable rtt=A-A=40",
     "loss=0.25": "impossible loss=0.25",
     "loss=91": "impossible loss=91",
     "rules=raft": "unreadable rules=raft",

@@ -57,7 +57,8 @@ export interface Place {
  * playground, with all its parts as the path.
  */
 export function parseHash(hash: string): Place {
-  const text = decodedOnce(hash).replace(/^#?\/?/, "");
+  // A Chinese keyboard types a full-width question mark, which the browser encodes.
+  const text = decodedOnce(hash).replace(/^#?\/?/, "").replace(/\?|？|%EF%BC%9F/i, "?");
   const queryAt = text.indexOf("?");
   const [name = "", ...path] = (queryAt < 0 ? text : text.slice(0, queryAt)).split("/").filter(Boolean);
   const query = new URLSearchParams(queryAt < 0 ? "" : text.slice(queryAt + 1));

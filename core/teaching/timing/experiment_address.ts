@@ -11,7 +11,7 @@ import { BROKEN_RULES } from "../../cluster/broken_rules.ts";
 import { TIMING } from "../../cluster/plan.ts";
 import { settingsOf } from "../../cluster/sim/sim_settings.ts";
 import { SimTiming } from "../../cluster/sim/sim_timing.ts";
-import { placementOf } from "../../cluster/sites/placement.ts";
+import { defaultRoundTripMs, placementOf } from "../../cluster/sites/placement.ts";
 import {
   type ParsedPlacement,
   parsePlacement,
@@ -117,7 +117,7 @@ const FIELDS: Readonly<Record<Setting, Field>> = {
       hasSites(one) ? printRoundTrips(one.placement, "all").replace(/,local=.*/, "") : `${one.roundTripMs}`,
     read: (text, one) =>
       hasSites(one)
-        ? placed(parseRoundTrips(text, one.placement))
+        ? betweenSites(placed(parseRoundTrips(text, one.placement)))
         : given(typedAmount(text, "ms"), (roundTripMs) => ({ roundTripMs })),
   },
   loss: {
@@ -252,16 +252,30 @@ function withPlannedTiming(
 
 /** Named sites, learners and the sites' round trips have commas of their own, so semicolons separate those. */
 function takesCommas(name: Setting, text: string): boolean {
-  return name === "n" ? !/\p{L}/u.test(text) : !/[=:]/.test(text);
+  if (name !== "n") return !/[=:]/.test(text);
+  return !/\p{L}/u.test(text) || text.split(/[,、]/).every(isPlainSize);
+}
+
+/** Such as "5 nodes" or "5 节点". */
+function isPlainSize(text: string): boolean {
+  const parsed = parsePlacement(text);
+  return parsed.ok && /^\d$/.test(printPlacement(parsed.placement));
 }
 
 function unnamed({ placement }: Experiment): Experiment["placement"] {
   return placementOf(placement.sites.map(({ voters, learners }) => ({ voters, learners })));
 }
 
-function placed(parsed: ParsedPlacement): Partial<Experiment> {
+function placed(parsed: ParsedPlacement): Pick<Experiment, "placement"> {
   if (!parsed.ok) throw new Failure(parsed.error);
   return { placement: parsed.placement };
+}
+
+/** A cluster has no setting for the round trip inside a site, so a trial would ignore one. */
+function betweenSites({ placement }: Pick<Experiment, "placement">): Partial<Experiment> | null {
+  return placement.roundTripsMs.every((row, at) => row[at] === defaultRoundTripMs(at, at))
+    ? { placement }
+    : null;
 }
 
 function wordIn<Word extends string>(text: string, words: readonly Word[]): Word | null {
