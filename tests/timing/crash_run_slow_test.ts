@@ -1,10 +1,12 @@
 // Links to the hundred crashes keep their dots, and each dot plays the failover that it stands for.
 
 import assert from "node:assert/strict";
+import { AccountBuilder } from "#core/cluster/account/account.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { crashRun } from "#core/teaching/timing/crash_run.ts";
 import { readAddress } from "#core/teaching/timing/experiment_address.ts";
 import { figuresOf } from "#core/teaching/timing/failover_figures.ts";
+import { eventsOf } from "#workers/browser/simulated/sim_events.ts";
 
 /**
  * For each result: the median, the slowest tenth, the crashes with more terms, those without a leader, and the sum of
@@ -52,9 +54,34 @@ for (const [query, pinned] of Object.entries(PINNED)) {
   });
 }
 
-Deno.test("a cross plays a run without a new leader, or without any", () => {
+for (const query of ["n=5&rules=textbook&rtt=200", "n=2+2+1&heartbeat=300&rules=literal&loss=30"]) {
+  Deno.test(`${query}: the account's time is the dot's, plus that since an earlier step-down`, () => {
+    const [experiment] = experimentsIn(query);
+    let steppedDownCount = 0;
+
+    for (let at = 0; at < 30; at++) {
+      const { run, failover, steppedDownMs, endMs } = crashRun(experiment, at);
+      run.advanceTo(endMs);
+      const builder = new AccountBuilder(run.plan, null);
+      for (const event of eventsOf(run)) builder.take(event);
+      const { lines } = builder.account.sections.at(-1);
+      const { result } = lines.findLast(({ outcome }) => outcome.result?.leaderless).outcome;
+      assert.equal(result.leaderless.ms, failover.ms + steppedDownMs, `crash ${at + 1}`);
+      if (steppedDownMs > 0) steppedDownCount += 1;
+    }
+
+    assert(steppedDownCount > 0);
+  });
+}
+
+Deno.test("a cross plays for as long as its trial waited, without a new leader or without any", () => {
   const [alone, pair, tooFar] = experimentsIn("n=1,2,3&rtt=24,24,800");
 
-  for (const experiment of [alone, pair, tooFar]) assert.equal(playedFailover(experiment, 0), null);
+  for (const experiment of [alone, pair, tooFar]) {
+    const { run, endMs } = crashRun(experiment, 0);
+    assert.equal(playedFailover(experiment, 0), null);
+    // A run that ended at once would have no leader either. The limit is 30 timeouts of 330 ms.
+    assert.equal(endMs - run.actions.at(-1).atMs, 10_000);
+  }
   assert.deepEqual([pair, tooFar].map((one) => crashRun(one, 0).hasCrash), [true, false]);
 });

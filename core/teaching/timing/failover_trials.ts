@@ -19,6 +19,14 @@ export interface TrialSetup {
 /** From the crash until another member has won an election; null if none has within the limit. */
 export type Failover = { readonly ms: number; readonly termCount: number } | null;
 
+export interface RecordedCrash {
+  readonly failover: Failover;
+  /** They replay it. */
+  readonly actions: readonly TimedAction[];
+  /** How long before its crash the leader had stepped down; 0 if it still led. */
+  readonly steppedDownMs: number;
+}
+
 export interface QuietMinute {
   /** The terms that began. */
   readonly electionCount: number;
@@ -42,23 +50,20 @@ export function crashLeader(setup: TrialSetup, seed: number): Failover {
   return recordCrash(setup, seed).failover;
 }
 
-/** The same, with the actions that replay it. */
-export function recordCrash(
-  setup: TrialSetup,
-  seed: number,
-): { readonly failover: Failover; readonly actions: readonly TimedAction[] } {
+export function recordCrash(setup: TrialSetup, seed: number): RecordedCrash {
   const trial = new Trial(setup, seed);
   const { sim, actions } = trial;
-  if (!trial.settle()) return { failover: null, actions };
+  if (!trial.settle()) return { failover: null, actions, steppedDownMs: 0 };
   sim.runFor(new Prng(seed).fork().below(trial.heartbeatMs));
 
   // Where leaders do not last, the latest may have stepped down by now.
   const { member, term } = trial.latestLeader!;
   trial.act({ kind: "crash", member });
   const crashedAtMs = sim.nowMs;
+  const steppedDownMs = crashedAtMs - (trial.latestLeader!.steppedDownAtMs ?? crashedAtMs);
   const isElected = sim.runUntil(() => trial.latestLeader!.term > term, failoverLimitMs(setup));
   const failover = { ms: sim.nowMs - crashedAtMs, termCount: trial.latestLeader!.term - term };
-  return { failover: isElected ? failover : null, actions };
+  return { failover: isElected ? failover : null, actions, steppedDownMs };
 }
 
 /** Leaves a new cluster alone for a minute, after its first election. */
@@ -80,7 +85,7 @@ export function watchQuietMinute(setup: TrialSetup, seed: number): QuietMinute {
 class Trial implements SimObserver {
   readonly sim: Simulator;
   /** The winner of the highest term that has had one. */
-  latestLeader: { readonly member: MemberId; readonly term: number } | null = null;
+  latestLeader: { readonly member: MemberId; readonly term: number; steppedDownAtMs?: number } | null = null;
   highestTerm = 0;
   readonly actions: TimedAction[] = [];
   readonly #setup: TrialSetup;
@@ -110,6 +115,7 @@ class Trial implements SimObserver {
     this.highestTerm = Math.max(this.highestTerm, event.term);
     const isNewer = event.term > (this.latestLeader?.term ?? 0);
     if (event.role === "leader" && isNewer) this.latestLeader = { member, term: event.term };
+    else if (member === this.latestLeader?.member) this.latestLeader.steppedDownAtMs ??= this.sim.nowMs;
   };
 
   /**
