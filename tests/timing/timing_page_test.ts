@@ -3,7 +3,10 @@
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import { SimRun } from "#core/cluster/timeline/run.ts";
+import { fileOf } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
+import { runQuery } from "#workers/share/run_link.ts";
 import { listen } from "../support/announcements.ts";
 import { pageTest } from "../support/in_process.ts";
 import { accountOf, headlineOf } from "../support/page_parts.ts";
@@ -20,6 +23,7 @@ const timingOn = async (page: Page) =>
   JSON.parse(JSON.stringify(await page.evaluate(() => flotilla.timing())));
 const findingOn = (page: Page) => page.locator("[data-finding]");
 const results = (page: Page) => page.locator("[data-result=complete]");
+const bannerOf = (page: Page) => page.locator("[data-played]");
 const follow = (page: Page, name: string) => page.getByRole("link", { name }).click();
 const chaptersOn = async (page: Page) => (await accountOf(page).innerText()).match(/You [^\n]+?\./g) ?? [];
 
@@ -235,6 +239,98 @@ pageTest("work on a link is on the stage again after a played crash", "blank", a
   await page.evaluate(() => flotilla.pauseClock());
 });
 
+for (const hasDot of [false, true]) {
+  pageTest(
+    `a link that was only watched is where it was after ${hasDot ? "a played crash" : "the results"}`,
+    "blank",
+    async ({ page, url }) => {
+      await page.goto(`${url}#/run?n=5&s=1`);
+      await press(page, "Timing");
+      await page.evaluate(() => flotilla.resumeClock());
+      await expect(headlineOf(page)).toHaveText(/is the leader/);
+      await page.evaluate(() => flotilla.pauseClock());
+      await page.evaluate(() => flotilla.lookAt(100));
+      const placeOn = async () => JSON.stringify(await page.evaluate(() => flotilla.run()));
+      const before = await placeOn();
+
+      await crashHundredTimes(page, /A new leader in/);
+      if (hasDot) {
+        await page.getByRole("slider").press("Enter");
+        await follow(page, "Back to the 100 crashes");
+      }
+      await follow(page, "Back to the cluster");
+
+      await panelOf(page).waitFor();
+      assert.equal(await placeOn(), before);
+      assert.equal(JSON.parse(before).nowMs, 100);
+    },
+  );
+}
+
+pageTest(
+  "a rule of the gallery keeps its two runs and its words across a played crash",
+  "blank",
+  async ({ page, url }) => {
+    const go = (hash: string) => page.evaluate((next) => void (location.hash = next), hash);
+    const shownOn = async () => [
+      await page.evaluate(() => flotilla.run().nowMs),
+      await page.locator(".banner").first().innerText(),
+      await page.locator("[data-member]").count(),
+    ];
+    await page.goto(`${url}#/run?g=oneVotePerTerm`);
+    await page.locator("[data-violation]").waitFor();
+    const before = await shownOn();
+
+    await go("#/watch/crashes?n=9&crash=1");
+    await page.locator("[data-played]").waitFor();
+    await go("#/run?g=oneVotePerTerm");
+    await page.locator("[data-played]").waitFor({ state: "detached" });
+
+    await page.locator("[data-violation]").waitFor();
+    assert.deepEqual(await shownOn(), before);
+  },
+);
+
+pageTest(
+  "a leader that stepped down before its crash has both times named",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/watch/crashes?n=5&heartbeat=600&crash=15`);
+
+    await accountOf(page).getByText(/after 161 ms without a leader/).first().waitFor();
+
+    await expect(bannerOf(page)).toHaveText(/95 ms.*since the crash; since the earlier step-down, 161 ms/s);
+  },
+);
+
+pageTest("a played crash says that a violation has cut it short", "blank", async ({ page, url }) => {
+  const query = "n=4&rules=textbook&loss=20&timeouts=150-180&without=oneVotePerTerm&crash=11";
+
+  await page.goto(`${url}#/watch/crashes?${query}`);
+
+  await page.locator("[data-violation]").waitFor();
+  await expect(bannerOf(page)).toHaveText(/Crash 11: \d+ ms.*A violation stops the playback/s);
+});
+
+pageTest(
+  "a scenario's own disks and clocks are not passed off as the trials'",
+  "blank",
+  async ({ page, url }) => {
+    const limits = { diskDelayMsMin: 40, diskDelayMsMax: 40, clockDriftPerMille: 100 };
+    const run = new SimRun({ plan: { size: 3, profile: "teaching", rules: "etcd", seed: 1, limits } });
+    await page.goto(`${url}#/run?${await runQuery(fileOf(run))}`);
+    await press(page, "Timing");
+    await panelOf(page).getByText("with the preset’s disks and clocks, not this run’s").waitFor();
+
+    await crashHundredTimes(page, /A new leader in/);
+
+    await page.getByText("Disk writes: 1–3 ms · Clock drift: 0%").waitFor();
+    await follow(page, "Back to the cluster");
+    await panelOf(page).getByText("Show the last results").waitFor();
+    await expect(panelOf(page).getByText("In a minute")).toHaveCount(0);
+  },
+);
+
 pageTest("a bad value is named in place of the results", "blank", async ({ page, url }) => {
   await page.goto(`${url}#/watch/crashes?timeouts=150-300,150-155`);
 
@@ -336,6 +432,6 @@ pageTest("on a phone, lesson 2's address opens the panel for a first visitor", {
 
   await expect(results(page).first()).toHaveText(/Timeouts\s+180–330 ms/);
   await follow(page, "Play the slowest crash");
-  await expect(page.locator("[data-played]")).toHaveText(/Crash \d+: no leader/);
+  await expect(bannerOf(page)).toHaveText(/Crash \d+: no leader/);
   await page.evaluate(() => flotilla.pauseClock());
 });

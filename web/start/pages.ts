@@ -5,7 +5,7 @@ import { download } from "../base/download.ts";
 import { loadRunLink } from "../pages/run/load.ts";
 import type { LoadedPage, Part } from "../app/router.svelte.ts";
 import { isCrashesPlace } from "../addresses/crashes.ts";
-import type { OwnPageName, Place } from "../addresses/place.ts";
+import { hashOf, type OwnPageName, type Place } from "../addresses/place.ts";
 import type { Session } from "../watch/state/session.ts";
 import Playground from "../watch/layout/Playground.svelte";
 import { afterIntro } from "../watch/layout/after_intro.svelte.ts";
@@ -35,7 +35,11 @@ export async function loadPage(place: Place, session: Session): Promise<LoadedPa
   }
   if (pageName === "run") {
     const [enter] = await Promise.all([loadRunLink(query, session), afterIntro.load()]);
-    return { component: Playground, enter };
+    const address = hashOf("run", query);
+    return {
+      component: Playground,
+      enter: (scope) => session.stageLock.resumeLink(scope.signal, address) || enter(scope),
+    };
   }
   const module = await download(extraPages[pageName] ?? PAGES[pageName as keyof typeof PAGES]);
   return { component: module.default, ...await module.load?.(place, session) };

@@ -7,6 +7,7 @@ import type { ClusterFrame } from "../../cluster/frame/frame.ts";
 import { isVoter } from "../../cluster/frame/quorum.ts";
 import { currentMembers } from "../../cluster/frame/reading.ts";
 import { type ClusterPlan, type ProfileName, type RulesName, TIMING } from "../../cluster/plan.ts";
+import { settingsOf, type SimSettings } from "../../cluster/sim/sim_settings.ts";
 import { type Placement, voterCountOf } from "../../cluster/sites/placement.ts";
 import { placedPlan } from "../../cluster/sites/sites.ts";
 import { type ClusterTiming, differenceFrom, plannedTiming } from "../../cluster/timing.ts";
@@ -23,6 +24,9 @@ export interface Experiment extends TimingInMs {
   /** The seed of the first crash. Each further crash has the next one. */
   readonly seed: number;
 }
+
+const REPLACED_PARTS = ["disks", "clocks", "links"] as const;
+export type ReplacedPart = (typeof REPLACED_PARTS)[number];
 
 export interface TrialCluster {
   readonly plan: ClusterPlan;
@@ -45,6 +49,20 @@ export function experimentOn(frame: ClusterFrame): Experiment {
     behaviour,
     seed: 1,
   };
+}
+
+/** The parts of this cluster that a trial replaces with its preset's, because no experiment can describe them. */
+export function replacedParts(frame: ClusterFrame): readonly ReplacedPart[] {
+  const own = settingsOf(frame.plan);
+  const trial = settingsOf(trialClusterOf(experimentOn(frame)).plan);
+  const jitterMsOf = ({ link }: SimSettings) => link.delayMsMax - link.delayMsMin;
+  const differs = {
+    disks: own.diskDelayMsMin !== trial.diskDelayMsMin || own.diskDelayMsMax !== trial.diskDelayMsMax,
+    clocks: own.clockDriftPerMille > 0,
+    links: jitterMsOf(own) !== jitterMsOf(trial) || own.link.duplicatePerMille > 0 ||
+      own.link.bytesPerSecond !== undefined,
+  };
+  return REPLACED_PARTS.filter((part) => differs[part]);
 }
 
 export function hasSites({ placement }: Pick<Experiment, "placement">): boolean {

@@ -16,6 +16,8 @@ import { PLAIN_STATE, stubGlobals } from "../../support/stub_globals.ts";
 const $state = PLAIN_STATE;
 
 const HOME = "#/";
+const RESULTS = "#/crashes";
+const DOT = "#/crashes?crash=1";
 const WITH_RUN = ["#/run?n=5", "#/run?n=7", "#/learn/a/1", "#/learn/a/2", "#/learn/b/1"];
 const ADDRESSES = [HOME, "#/setup", "#/lab", "#/moments/x", ...WITH_RUN];
 const addressOf = ({ pageName, query, path }: Place) => hashOf(pageName, query, path);
@@ -97,13 +99,18 @@ class Tab implements AddressBar {
   #page(place: Place): LoadedPage {
     const name = clusterAt(addressOf(place));
     const enter = ({ signal, replace }: Scope) => {
+      if (place.query.has("crash")) return void this.stage.borrow(signal, DOT).open(this.newCluster(DOT));
+      if (place.path[0] === "crashes") return this.stage.keep(signal);
       if (place.pageName === "playground") this.stage.showOwn(signal);
       if (place.pageName === "moments") replace("#/run?n=5");
       if (name === "own") return;
       if (place.pageName === "learn" && !this.#owners.has(name)) {
         this.#owners.set(name, { startOver: () => {}, carry: () => this.newCluster(name) });
       }
-      const handle = this.stage.acquire(signal, this.#owners.get(name));
+      if (this.stage.resumeLink(signal, name)) return;
+      const handle = place.pageName === "run"
+        ? this.stage.acquireForLink(signal, name)
+        : this.stage.acquire(signal, this.#owners.get(name));
       handle.setOverlay({ laneName: () => name });
       if (this.onStage.name !== name) handle.open(this.newCluster(name));
     };
@@ -173,6 +180,26 @@ Deno.test("a lesson keeps its cluster across steps and across a visit to another
   for (const hash of ["#/learn/a/2", "#/run?n=7", HOME, "#/learn/a/2"]) await tab.visit(hash);
 
   assert.equal(tab.onStage, onStage);
+});
+
+Deno.test("the hundred crashes give a run back to its own page, and leave none behind for any other", async () => {
+  using _globals = stubGlobals({ $state });
+  const starts = [HOME, "#/run?n=5", "#/learn/a/1"];
+
+  for (const from of starts) {
+    for (const detour of [[RESULTS], [DOT], [RESULTS, DOT, RESULTS], [DOT, `${DOT}0`]]) {
+      for (const to of [...starts, "#/run?n=7", "#/setup"]) {
+        const tab = new Tab();
+        for (const hash of [HOME, from]) await tab.visit(hash);
+        const { onStage } = tab;
+
+        for (const hash of [...detour, to]) await tab.visit(hash);
+
+        assertConsistent(tab);
+        if (to === from) assert.equal(tab.onStage, onStage, `${from} ${detour}`);
+      }
+    }
+  }
 });
 
 Deno.test("a branch that is ready after its page was left does not take the stage", async () => {

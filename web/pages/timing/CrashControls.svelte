@@ -6,7 +6,6 @@ import { getPage } from "#web/app/page.svelte.ts";
 import BottomSheet from "#web/kit/BottomSheet.svelte";
 import CopyButton from "#web/kit/CopyButton.svelte";
 import Icon from "#web/kit/Icon.svelte";
-import { departure } from "#web/watch/parts/timing/departure.ts";
 import { timingText } from "#web/watch/parts/timing/text.ts";
 import { resultsHash, trials } from "#web/watch/parts/timing/trials.svelte.ts";
 import { choice } from "./choice.svelte.ts";
@@ -31,7 +30,7 @@ function start(): void {
 /** Drops the unfinished experiments, so the address still gives all that is shown. */
 function stop(): void {
   const kept = trials.finished;
-  page.router.scope.replace(kept.length > 0 ? resultsHash(kept) : departure.hash);
+  page.router.scope.replace(kept.length > 0 ? resultsHash(kept) : choice.clusterHash);
 }
 </script>
 
@@ -49,7 +48,7 @@ function stop(): void {
   <CopyButton copied={new URL(hash, location.href).href} text={text.copy} />
   <code class="mono grow" data-address>{hash}</code>
 {/snippet}
-{#snippet back()}<a class="btn" href={departure.hash}>{text.backToCluster}</a>{/snippet}
+{#snippet back()}<a class="btn" href={choice.clusterHash}>{text.backToCluster}</a>{/snippet}
 
 <footer class="bottom-bar">
   {#if isCompact}

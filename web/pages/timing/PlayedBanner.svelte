@@ -1,6 +1,6 @@
 <script lang="ts">
 // Names the crash that Watch is playing, and leads back to its dot.
-import type { Failover } from "#core/teaching/timing/failover_trials.ts";
+import type { CrashRun } from "#core/teaching/timing/crash_run.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { closedByEscape } from "#web/kit/escape.ts";
 import { moveFocus } from "#web/kit/focus_keeper.ts";
@@ -12,14 +12,16 @@ import { crashesText } from "./text.ts";
 interface Props {
   readonly lane: Lane;
   readonly number: number;
-  readonly failover: Failover;
-  readonly hasCrash: boolean;
+  readonly crash: Omit<CrashRun, "run">;
 }
-let { lane, number, failover, hasCrash }: Props = $props();
+let { lane, number, crash }: Props = $props();
 const page = getPage();
-const { panels, player, questions, selection } = getSession();
+const { monitor, panels, player, questions, selection } = getSession();
 const text = $derived(crashesText(page));
 const hash = $derived(resultsHash(trials.experiments));
+const { failover, hasCrash, steppedDownMs, endMs } = $derived(crash);
+/** A trial checks no invariants, so it goes on where the run on the stage stops. */
+const isCutShort = $derived((monitor.invariants.broken?.atMs ?? endMs) < endMs);
 
 /** Escape first closes whatever the stage has open. */
 function leave(): void | false {
@@ -33,7 +35,9 @@ function leave(): void | false {
 <div class="banner hstack gap-16" data-played {@attach closedByEscape(leave)}>
   <p tabindex="-1" {@attach moveFocus}>
     {#if rootOf(player.lane) === lane}
-      {#if hasCrash}<b>{text.crash(number, failover)}</b>{:else}{text.neverLed}{/if}
+      {#if hasCrash}<b>{text.sentence(text.crash(number, failover))}</b>{:else}{text.neverLed}{/if}
+      {#if isCutShort}{text.cutShort}
+      {:else if failover !== null && steppedDownMs > 0}{text.steppedDown(failover.ms + steppedDownMs)}{/if}
     {/if}
   </p>
   <a class="btn sm no-shrink touch-target" href={hash}>{text.backToCrashes}</a>
@@ -42,5 +46,9 @@ function leave(): void | false {
 <style>
 .banner {
   padding-block: var(--s-4);
+}
+/* Like a heading, it takes the focus only so that reading begins there. */
+p {
+  outline: none;
 }
 </style>

@@ -1,13 +1,17 @@
-// The selected result and crash. They outlast the page, so the way back from a played crash leads to its dot.
+// The selected result and crash, and the cluster that the visitor came from. They outlast the page, so the way back
+// from a played crash leads to its dot, and from there to that cluster.
 
 import { type CrashChoice, printAddress } from "#core/teaching/timing/experiment_address.ts";
 import { byTime } from "#core/teaching/timing/failover_figures.ts";
 import { crashesHash } from "#web/addresses/crashes.ts";
+import { OWN_ADDRESS } from "#web/watch/model/lane.ts";
 import { trials } from "#web/watch/parts/timing/trials.svelte.ts";
 
 class Choice {
   resultIndex = $state(0);
   crashIndex: number | null = $state(null);
+  /** The address of "Back to the cluster". */
+  clusterHash = OWN_ADDRESS;
 
   /** The crashes of the selected result, the quickest first. */
   readonly #order = $derived(byTime(trials.resultsOf(trials.experiments[this.resultIndex]!).failovers));

@@ -27,6 +27,8 @@ export const crashesEn = {
     rtt: "Round trip",
     heartbeat: "Heartbeat",
     loss: "Lost",
+    disk: "Disk writes",
+    drift: "Clock drift",
     preset: "Preset",
     seed: "Seeds",
     v: "Behaviour",
@@ -71,6 +73,9 @@ export const crashesEn = {
   backToCluster: "Back to the cluster",
   backToCrashes: `Back to the ${CRASH_COUNT} crashes`,
   neverLed: "No first leader was elected, so there was none to crash.",
+  steppedDown: (leaderlessMs: number) =>
+    `That is since the crash; since the earlier step-down, ${duration(leaderlessMs)}.`,
+  cutShort: "A violation stops the playback before that.",
 
   badAddress: "This address has a mistake",
   example: "An address that works:",
@@ -87,7 +92,7 @@ export const crashesEn = {
     preset: "The presets are teaching and etcd.",
     timeouts: "Give a range in milliseconds, such as 150-300.",
     heartbeat: "Give milliseconds, such as 60.",
-    rtt: "Give milliseconds, such as 24.",
+    rtt: "Give milliseconds, such as 24. With sites, give only those between them, such as A-B=2.",
     loss: "Give a percentage, such as 10.",
     seed: "Give a whole number of up to nine digits.",
     v: `This release has behaviours 1 to ${BEHAVIOUR}. A later one needs a newer Flotilla.`,

@@ -1,7 +1,8 @@
 // What is said of the experiments: the settings that they share or differ in, and each one's headline.
 
+import { settingsOf } from "#core/cluster/sim/sim_settings.ts";
 import { memberCountOf, sitePairs, voterCountOf } from "#core/cluster/sites/placement.ts";
-import { CRASH_COUNT, type Experiment, hasSites } from "#core/teaching/timing/experiment.ts";
+import { CRASH_COUNT, type Experiment, hasSites, trialClusterOf } from "#core/teaching/timing/experiment.ts";
 import { figuresOf } from "#core/teaching/timing/failover_figures.ts";
 import type { TrialResults } from "#workers/jobs/timing/trials_worker.ts";
 import type { CrashesStrings } from "./en.ts";
@@ -16,7 +17,7 @@ export function labelsOf(
   experiments: readonly Experiment[],
   text: CrashesStrings,
 ): { readonly own: readonly (readonly SettingLabel[])[]; readonly shared: readonly SettingLabel[] } {
-  const all = experiments.map((one) => settingsOf(one, text));
+  const all = experiments.map((one) => settingLabelsOf(one, text));
   const first = all[0]!;
   const differs = first.map(({ value }, at) => all.some((other) => other[at]!.value !== value));
   const isOwn = (at: number) => differs.includes(true) ? differs[at] : at === 0;
@@ -58,9 +59,10 @@ export function findingOf(
 }
 
 /** The timeouts come first. */
-function settingsOf(experiment: Experiment, text: CrashesStrings): readonly SettingLabel[] {
+function settingLabelsOf(experiment: Experiment, text: CrashesStrings): readonly SettingLabel[] {
   const { electionMs, heartbeatMs, lossPerMille, rules, broken, profile, seed, behaviour } = experiment;
   const { names } = text;
+  const { diskDelayMsMin, diskDelayMsMax, clockDriftPerMille } = settingsOf(trialClusterOf(experiment).plan);
   return [
     { name: names.timeouts, value: text.ms([...new Set(electionMs)].join("–")) },
     { name: names.n, value: sizeOf(experiment, text) },
@@ -68,6 +70,8 @@ function settingsOf(experiment: Experiment, text: CrashesStrings): readonly Sett
     { name: names.rtt, value: roundTripOf(experiment, text) },
     { name: names.heartbeat, value: text.ms(`${heartbeatMs}`) },
     { name: names.loss, value: `${lossPerMille / 10}%` },
+    { name: names.disk, value: text.ms(`${diskDelayMsMin}–${diskDelayMsMax}`) },
+    { name: names.drift, value: `${clockDriftPerMille / 10}%` },
     { name: names.preset, value: text.presets[profile] },
     { name: names.seed, value: `${seed}–${seed + CRASH_COUNT - 1}` },
     { name: names.v, value: `${behaviour}` },

@@ -13,14 +13,16 @@ export default function loadCrash(
   experiment: Experiment,
   crashIndex: number,
 ): (scope: Scope) => void {
-  const { run, failover, hasCrash, endMs } = crashRun(experiment, crashIndex);
+  const { run, ...crash } = crashRun(experiment, crashIndex);
   return ({ signal }) => {
     // As on any link, what the visitor does in this run is offered again later.
     session.lastRun.start();
-    const stage = session.stageLock.acquireForLink(signal, choice.playedHash);
+    const { timingOpen } = session.panels;
+    const stage = session.stageLock.borrow(signal, choice.playedHash);
+    if (timingOpen) stage.signal.addEventListener("abort", () => session.panels.showTiming());
     const lane = stage.open(paused(run));
-    const props = { lane, number: crashIndex + 1, failover, hasCrash };
+    const props = { lane, number: crashIndex + 1, crash };
     stage.setOverlay({ banner: { component: PlayedBanner, props } });
-    stage.playUntil(endMs);
+    stage.playUntil(crash.endMs);
   };
 }

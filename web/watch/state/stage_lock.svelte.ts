@@ -1,6 +1,6 @@
 // Decides whose runs are on the stage. A page acquires the stage and gets a handle, the only way to open a
 // run. When the page's scope ends, its overlay goes, and the visitor's own run returns, paused. Its runs go too,
-// unless the visitor has worked in them.
+// unless the visitor has worked in them. A detour from Watch keeps them instead, and can borrow the stage.
 
 import type { Cluster } from "#workers/browser/cluster.ts";
 import { abortable } from "#web/base/abortable.ts";
@@ -105,6 +105,8 @@ export class StageLock {
   #scope: AbortSignal | null = null;
   /** The owner of the parked runs, and the run to show when that owner returns. */
   #parked: { readonly owner: StageOwner; readonly lane: Lane } | null = null;
+  /** Releasing it gives the stage back to the handle that it was borrowed from. */
+  #borrower: StageHandle | null = null;
 
   constructor(player: Readonly<Player>) {
     this.#player = player;
@@ -119,6 +121,7 @@ export class StageLock {
   /** Shows the visitor's own runs, and lets them play until `signal` is aborted. */
   showOwn(signal: AbortSignal): void {
     signal.throwIfAborted();
+    this.#borrower?.release();
     if (this.#isAcquired) this.handle.release();
     this.#holdUntil(signal, () => this.rest());
     this.wake();
@@ -141,6 +144,48 @@ export class StageLock {
     this.#handOver({ stageOwner: null, address });
     this.#holdUntil(signal, this.handle.release);
     return this.handle;
+  }
+
+  /** Keeps Watch's runs and overlay as they are, paused, until `signal` is aborted. */
+  keep(signal: AbortSignal): void {
+    this.#borrower?.release();
+    if (this.handle.address === null) this.handle.release();
+    this.#holdUntil(signal, this.#isAcquired ? this.handle.release : () => this.rest());
+    this.rest();
+  }
+
+  /** @returns whether this link's runs were kept. If so, they play on until `signal` is aborted. */
+  resumeLink(signal: AbortSignal, address: string): boolean {
+    this.#borrower?.release();
+    if (this.handle.address !== address) return false;
+    this.#holdUntil(signal, this.handle.release);
+    this.wake();
+    return true;
+  }
+
+  /** Like `acquireForLink`, but the kept run returns afterwards, with its playhead and the run beside it. */
+  borrow(signal: AbortSignal, address: string): StageHandle {
+    this.keep(signal);
+    const { handle: lender } = this, player = this.#player;
+    const { runs, pastMs } = player;
+    const { lanes, lane, beside, besideIsOther } = runs;
+    const borrower = this.#borrower = this.handle = new Handle(player, { stageOwner: null, address });
+    signal.addEventListener("abort", borrower.release);
+    borrower.signal.addEventListener("abort", () => {
+      this.#borrower = null;
+      this.rest();
+      this.handle = lender;
+      runs.handTo(lender.signal);
+      player.show(runs.lanes.includes(lane) ? lane : runs.lanes[0]!);
+      for (const one of this.#openedSince(lanes).toReversed()) runs.drop(one);
+      this.handedOver.emit();
+      // Too many runs have displaced it, so a link opens afresh.
+      if (player.lane !== lane) return void (this.#isAcquired && lender.release());
+      runs.compare(runs.lanes.includes(beside!) ? beside : null, besideIsOther);
+      if (pastMs !== null) player.seek(pastMs).catch(() => {});
+    });
+    this.handedOver.emit();
+    return borrower;
   }
 
   /** Pauses the run while no page shows it, so that it uses no CPU. */
@@ -171,6 +216,7 @@ export class StageLock {
 
   #handOver(holder: Holder): void {
     const player = this.#player;
+    this.#borrower?.release();
     if (this.#isAcquired) this.handle.release();
     // Ends the playground's pending work, such as a branch that is being made.
     this.handle.release();
@@ -188,9 +234,10 @@ export class StageLock {
 
   #restoreOwnRun(before: readonly Lane[], home: Lane): void {
     const player = this.#player;
+    this.#borrower?.release();
     const { owner } = this.handle;
     const { lane } = player;
-    const opened = player.runs.lanes.filter((one) => rootOf(one).id !== 0 && !before.includes(rootOf(one)));
+    const opened = this.#openedSince(before);
     this.rest();
     this.handle = new Handle(player, PLAYGROUND);
     this.#isAcquired = false;
@@ -200,5 +247,9 @@ export class StageLock {
       player.runs.park(opened);
     } else for (const one of opened.toReversed()) player.runs.drop(one);
     this.handedOver.emit();
+  }
+
+  #openedSince(before: readonly Lane[]): readonly Lane[] {
+    return this.#player.runs.lanes.filter((one) => rootOf(one).id !== 0 && !before.includes(rootOf(one)));
   }
 }

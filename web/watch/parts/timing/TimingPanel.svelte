@@ -3,7 +3,7 @@
 import { onDestroy } from "svelte";
 import { timingChangeOf } from "#core/cluster/frame/reading.ts";
 import { etcdTimersOf } from "#core/teaching/timing/etcd_timers.ts";
-import { CRASH_COUNT, experimentOn } from "#core/teaching/timing/experiment.ts";
+import { CRASH_COUNT, experimentOn, replacedParts } from "#core/teaching/timing/experiment.ts";
 import { keyOf } from "#core/teaching/timing/experiment_address.ts";
 import { longestRoundTripMs } from "#core/teaching/timing/site_distance.ts";
 import { getPage } from "#web/app/page.svelte.ts";
@@ -13,7 +13,6 @@ import Icon from "#web/kit/Icon.svelte";
 import IconButton from "#web/kit/IconButton.svelte";
 import { shortcutKey } from "#web/kit/shortcuts.ts";
 import { getSession } from "#web/watch/state/session.ts";
-import { departure } from "./departure.ts";
 import { dialsOf } from "./dial_table.ts";
 import DialRemarks from "./DialRemarks.svelte";
 import { Dials } from "./dials.svelte.ts";
@@ -45,9 +44,10 @@ const rulerMs = $derived.by(() => {
   const { roundTripMs, heartbeatMs, electionMs } = dials.settled;
   return rulerMsFor([sitesMs ?? roundTripMs, heartbeatMs, ...electionMs], dials.tickMs);
 });
-/** Of the latest experiment with the settings on the dials. */
+const replaced = $derived(replacedParts(dials.frame));
+/** Of the latest experiment on this very cluster, with the settings on the dials. */
 const quietMinute = $derived.by(() => {
-  if (trials.finished.length === 0) return undefined;
+  if (trials.finished.length === 0 || replaced.length > 0) return undefined;
   const shown = { ...experimentOn(dials.frame), ...dials.shown };
   const same = trials.finished.findLast((one) => keyOf(one) === keyOf({ ...shown, seed: one.seed }));
   return same && trials.resultsOf(same).quietMinute;
@@ -58,7 +58,6 @@ async function startExperiment(): Promise<void> {
   const { scope } = page.router;
   await dials.apply();
   const seed = trials.finished.at(-1)?.seed ?? 1;
-  departure.note(session);
   scope.go(resultsHash(trials.with({ ...experimentOn(dials.frame), seed })));
 }
 
@@ -121,7 +120,7 @@ onDestroy(() => void dials.apply());
     <button type="button" class="btn primary no-shrink" data-once onclick={() => page.act(startExperiment())}>
       {text.start(CRASH_COUNT)}
     </button>
-    <p class="small-label">{text.fromHealthy}</p>
+    <p class="small-label">{replaced.length > 0 ? text.withReplaced(replaced) : text.fromHealthy}</p>
   </div>
   <div class="remarks on-panel mt-4"><DialRemarks {table} /></div>
   <div class="small-label vstack gap-4 mb-8">
@@ -130,9 +129,7 @@ onDestroy(() => void dials.apply());
     {#if trials.finished.length > 0}
       <p>
         {quietMinute ? text.quietMinute(quietMinute) : ""}
-        <a href={resultsHash(trials.finished)} onclick={() => departure.note(session)}>
-          {text.lastResults}
-        </a>
+        <a href={resultsHash(trials.finished)}>{text.lastResults}</a>
       </p>
     {/if}
   </div>

@@ -1,6 +1,7 @@
 // The texts of the Timing panel in English.
 
 import type { TimingInMs } from "#core/cluster/actions/timing_changes.ts";
+import type { ReplacedPart } from "#core/teaching/timing/experiment.ts";
 import type { QuietMinute } from "#core/teaching/timing/failover_trials.ts";
 import type { DialRange } from "#core/teaching/timing/typed_amount.ts";
 import { duration } from "#web/watch/text/account/storm_en.ts";
@@ -46,6 +47,10 @@ export const timingEn = {
 
   start: (count: number) => `Crash the leader ${count} times`,
   fromHealthy: "Each time in a healthy copy, without this run’s faults.",
+  withReplaced: (parts: readonly ReplacedPart[]) =>
+    `Each time in a healthy cluster with the preset’s ${
+      new Intl.ListFormat("en-GB").format(parts)
+    }, not this run’s.`,
   quietMinute: ({ electionCount, leaderlessMs }: QuietMinute) =>
     `In a minute with no crash: ${electionCount} ${electionCount === 1 ? "election" : "elections"}${
       leaderlessMs === 0 ? "" : `, and ${duration(leaderlessMs)} without a leader`

@@ -4,6 +4,7 @@ import { duration } from "#web/watch/text/account/storm_zh.ts";
 import type { TimingStrings } from "./en.ts";
 
 const range = (min: number, max: number) => min === max ? `${min} 毫秒` : `${min} 到 ${max} 毫秒`;
+const PARTS = { disks: "磁盘", clocks: "时钟", links: "链路" };
 
 export const timingZh: TimingStrings = {
   space: "",
@@ -35,6 +36,8 @@ export const timingZh: TimingStrings = {
 
   start: (count) => `让领导者崩溃 ${count} 次`,
   fromHealthy: "每次都用一个健康的副本，不带当前的故障。",
+  withReplaced: (parts) =>
+    `每次都用一个健康的集群，${parts.map((part) => PARTS[part]).join("、")}采用预设的值，与当前的集群不同。`,
   quietMinute: ({ electionCount, leaderlessMs }) =>
     `没有崩溃的一分钟里：${electionCount} 次选举${
       leaderlessMs === 0 ? "" : `，有${duration(leaderlessMs)}没有领导者`
