@@ -1,10 +1,10 @@
 // The Watch service: each gRPC or JSON stream is one watch stream of the member.
 
-import type { MessageInitShape } from "@bufbuild/protobuf";
+import type { JsonObject, JsonValue, MessageInitShape } from "@bufbuild/protobuf";
 import { isEtcdError } from "../../base/etcd_error.ts";
 import { storedEventsOf } from "../../member/clients/watch_results.ts";
 import type { WatchMessage, WatchResult } from "../../member/io.ts";
-import { Event_EventType as EventType } from "../../member/wire/gen/kv_pb.ts";
+import { Event_EventType as EventType, EventSchema } from "../../member/wire/gen/kv_pb.ts";
 import {
   Watch,
   WatchCreateRequest_FilterType as FilterType,
@@ -15,7 +15,7 @@ import { saturate } from "../../member/wire/integers.ts";
 import { keyValueToWire } from "../../member/wire/kv_messages.ts";
 import { eventItems } from "../../member/wire/large_answers.ts";
 import { smallFields } from "../../member/wire/large_message.ts";
-import { call, type CallMethod, type CallReply } from "../../member/wire/rpc.ts";
+import { call, type CallMethod, type CallReply, jsonOf } from "../../member/wire/rpc.ts";
 import { headerOf, type MemberAnswer, resultOf } from "./answers.ts";
 import { encodeEventsResponse } from "./kv_responses.ts";
 import type { MemberCall } from "./member_port.ts";
@@ -83,7 +83,14 @@ function sendResponse(
   const stored = storedEventsOf(result);
   const watchId = ids.ofResponse(result);
   if (stored === null && result.events.length > 0) {
-    return reply.sendEncoded(() => encodeEventsResponse(result, answer.header, watchId));
+    return reply.sendEncoded({
+      toBytes: () => encodeEventsResponse(result, answer.header, watchId),
+      toJson: () => ({
+        ...jsonOf(WatchResponseSchema, fieldsOf(answer, result, watchId)) as JsonObject,
+        events: eventsJson(result.events),
+      }),
+      large: null,
+    });
   }
   const fields = fieldsOf(answer, result, watchId);
   if (stored === null) return reply.send(fields);
@@ -109,6 +116,15 @@ function fieldsOf(answer: MemberAnswer, result: WatchResult, watchId: bigint) {
     compactRevision: BigInt(compactRevision),
     fragment,
   };
+}
+
+/** Watches of the same keys get the same list of events, and its JSON lives only as long as it does. */
+const convertedEvents = new WeakMap<WatchResult["events"], JsonValue>();
+
+function eventsJson(events: WatchResult["events"]): JsonValue {
+  const json = convertedEvents.get(events) ?? events.map((event) => jsonOf(EventSchema, eventToWire(event)));
+  convertedEvents.set(events, json);
+  return json;
 }
 
 function eventToWire({ kind, kv, prevKv }: WatchResult["events"][number]) {

@@ -63,8 +63,8 @@ export interface CallHandler<Message> {
 export interface CallReply<Fields> {
   /** @param large the same response, if it is large. */
   send(fields: Fields, large?: LargeMessage | null): void;
-  /** Like `send`, for a response that has its own protobuf encoder. */
-  sendEncoded(toBytes: () => Uint8Array): void;
+  /** Like `send`, for a response that has its own encoders. */
+  sendEncoded(response: WireResponse): void;
   end(error: EtcdError | null): void;
 }
 
@@ -103,9 +103,8 @@ function openCall<In extends DescMessage, Out extends DescMessage>(
     send: (fields, large = null) => {
       if (!isOver) sink.send(wireResponse(output, fields, large));
     },
-    sendEncoded: (toBytes) => {
-      if (isOver) return;
-      sink.send({ toBytes, toJson: () => jsonOf(output, fromBinary(output, toBytes())), large: null });
+    sendEncoded: (response) => {
+      if (!isOver) sink.send(response);
     },
     end: (error) => {
       if (isOver) return;
@@ -144,11 +143,12 @@ function wireResponse<Out extends DescMessage>(
 ): WireResponse {
   return {
     toBytes: () => toBinary(output, create(output, fields)),
-    toJson: () => jsonOf(output, create(output, fields)),
+    toJson: () => jsonOf(output, fields),
     large,
   };
 }
 
-function jsonOf<Out extends DescMessage>(output: Out, message: MessageShape<Out>): JsonValue {
-  return toJson(output, message, { useProtoFieldName: true });
+/** As `WireResponse.toJson` describes it. */
+export function jsonOf<Out extends DescMessage>(output: Out, fields: MessageInitShape<Out>): JsonValue {
+  return toJson(output, create(output, fields), { useProtoFieldName: true });
 }

@@ -161,7 +161,8 @@ class WatchClient implements CallHandler<WatchRequest> {
     const head = toBinary(WatchResponseSchema, create(WatchResponseSchema, fields));
     this.#unacked.push(sizeBytes);
     this.#unackedBytes += sizeBytes;
-    this.#reply.sendEncoded(() => concatBytes([head, ...events.map(({ bytes }) => bytes)]));
+    const toBytes = () => concatBytes([head, ...events.map(({ bytes }) => bytes)]);
+    this.#reply.sendEncoded({ toBytes, toJson: () => null, large: null });
     if (this.#unackedBytes <= UNACKED_BYTES_MAX || watch.shared!.hold()) return;
     // etcd's clients resume their watches where they were, and then have a watch of their own.
     this.end("unavailable", "etcdserver: the watcher reads too slowly");

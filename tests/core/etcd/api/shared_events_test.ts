@@ -1,6 +1,6 @@
 // Watches of the same keys share one reading of the history and one encoding, and no client can tell.
 
-import { create, toBinary } from "@bufbuild/protobuf";
+import { create, fromBinary, toBinary, toJson } from "@bufbuild/protobuf";
 import assert from "node:assert/strict";
 import { toHex, utf8 } from "#core/base/bytes.ts";
 import { crc32c } from "#core/base/crc32c.ts";
@@ -9,6 +9,7 @@ import { Prng } from "#core/base/prng.ts";
 import { Pace } from "#core/base/steps.ts";
 import { headerOf } from "#core/etcd/api/answers.ts";
 import { encodeEventsResponse } from "#core/etcd/api/kv_responses.ts";
+import { WATCH } from "#core/etcd/api/watch_stream.ts";
 import { eventsResult } from "#core/member/clients/watch_results.ts";
 import { deleteRangeRequest, KvStore, WatchHub } from "#core/member/kv/mod.ts";
 import { SharedReadings } from "#core/member/kv/shared_readings.ts";
@@ -100,19 +101,35 @@ Deno.test("a response with events has the bytes that the protobuf library writes
   }
 });
 
-Deno.test("an event is encoded once, however many watches get it", () => {
+/** What a watch stream passes to its host for this result. */
+function responseTo(result) {
+  let response;
+  const member = { request: (_, respond) => respond({ kind: "ok", header: HEADER, result }) };
+  WATCH.open({ member, requireLeader: false }, { send: (sent) => response = sent, end: assert.fail });
+  return response;
+}
+
+Deno.test("a response with events has the JSON that the protobuf library writes", () => {
+  for (const { result } of play(1, { shares: true })) {
+    const response = responseTo(result);
+
+    const message = fromBinary(WatchResponseSchema, response.toBytes());
+    const expected = toJson(WatchResponseSchema, message, { useProtoFieldName: true });
+    assert.equal(JSON.stringify(response.toJson()), JSON.stringify(expected));
+  }
+});
+
+Deno.test("an event is encoded once in each format, however many watches get it", () => {
   let readCount = 0;
   const kv = { key: utf8("a"), value: utf8("1"), createRevision: 2, modRevision: 2, version: 1, lease: "" };
   const event = Object.defineProperty({ kind: "put", prevKv: null }, "kv", { get: () => (readCount++, kv) });
   const events = [event];
 
   for (let watchId = 0; watchId < 1_000; watchId++) {
-    encodeEventsResponse(
-      eventsResult({ watchId, revision: 2, fragment: false }, events),
-      HEADER,
-      BigInt(watchId),
-    );
+    const response = responseTo(eventsResult({ watchId, revision: 2, fragment: false }, events));
+    response.toBytes();
+    response.toJson();
   }
 
-  assert.equal(readCount, 1);
+  assert.equal(readCount, 2);
 });
