@@ -2,11 +2,10 @@
 
 import assert from "node:assert/strict";
 import { ProcfileLinks } from "#workers/tools/local_cluster/procfile_links.ts";
-import { freePorts } from "#workers/tools/local_members/member_process.ts";
 
 Deno.test("members that are still starting are not taken for etcd's own", async () => {
-  const [[port]] = freePorts(1);
-  const members = [{ name: "infra1", process: "etcd1", clientUrl: `http://127.0.0.1:${port}`, relay: null }];
+  // Nothing can listen at port 0.
+  const members = [{ name: "infra1", process: "etcd1", clientUrl: "http://127.0.0.1:0", relay: null }];
   const links = new ProcfileLinks({ members, awake: members });
 
   const isolating = links.perform(["isolate", "etcd1"], {});

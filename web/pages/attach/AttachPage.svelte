@@ -128,7 +128,7 @@ const hostOrUrl = (endpoint: Endpoint) => (endpoint.startsWith("https:") ? endpo
   <div class="page-layout">
     <main class="region overflows">
       {#if isConnecting}
-        <p role="status">{text.words.asking[0]}</p>
+        <p>{text.words.asking[0]}</p>
       {:else}
         <ConnectForm at={router.place.query.get("at") ?? ""} onconnect={connect} {text} />
       {/if}
