@@ -12,7 +12,7 @@ const BATCH_COUNT = 1_024, SKIPPED_BYTES_MAX = 256;
 /** Looking at this many strings, or comparing this many bytes, takes as long as the pace's unit: reading a record. */
 const STRINGS_PER_WORK = 8, BYTES_PER_WORK = 256;
 
-/** Positions of the order whose strings share their first `depth` bytes. */
+/** A range of positions in the order. Its strings share their first `depth` bytes. */
 interface Group {
   readonly from: number;
   readonly to: number;
