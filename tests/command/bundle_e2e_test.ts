@@ -7,10 +7,13 @@ import { dirname } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { rolldown } from "rolldown";
 import { Prng } from "#core/base/prng.ts";
+import { shellWord } from "#core/base/shell_word.ts";
 import { keepOneMappingPerLine } from "#workers/bundle/source_map.ts";
 import { COMMAND_NAMES } from "#workers/command/commands.js";
 import { bundleName, denoArguments } from "#workers/command/deno_arguments.js";
 import { pathOf } from "#workers/command/project.js";
+import { MemberProcess } from "#workers/tools/local_members/member_process.ts";
+import { LINUX, toolTest } from "../support/programs.ts";
 import { BundledProject, SOURCE, STEP } from "./bundled_project.ts";
 
 Deno.test("a member starts from a bundle, which is rebuilt when a source file changes", async () => {
@@ -39,6 +42,30 @@ Deno.test("members that start at once for the first time share a bundle", async 
   assert.equal((await project.run(entries[0]!)).stdout, "one, 0\n");
   assert.equal(project.storedAtMs, storedAtMs);
 });
+
+toolTest(
+  [LINUX, "script"],
+  "a slow first start shows progress in a terminal, and none in a pipe",
+  async () => {
+    using project = new BundledProject();
+    project.write(".cache/member.lock", "");
+    using lock = Deno.openSync(`${project.root}/.cache/member.lock`, { write: true });
+    await lock.lock(true);
+    const command = `cd ${shellWord(project.root)}; node print_entry.js ${shellWord(Deno.execPath())} member`;
+    const startInTerminal = () => new MemberProcess("script", ["-qec", command, "/dev/null"]);
+    const piped = new MemberProcess("sh", ["-c", command]);
+
+    // The second terminal starts a whole delay later, so the pipe's own delay is over by its message.
+    const first = startInTerminal();
+    await first.printed(/Preparing member/);
+    const second = startInTerminal();
+    await second.printed(/Preparing member/);
+    await lock.unlock();
+    await Promise.all([piped.ended, first.ended, second.ended]);
+
+    assert.match(piped.output, /^.*member\.mjs\n$/);
+  },
+);
 
 Deno.test("a member starts from source when no bundle can be built", async () => {
   using project = new BundledProject();

@@ -37,7 +37,7 @@ Deno.test("a mistake with a file is reported in one sentence by every subcommand
         const { code, stderr } = await runTask(command.split(" "), { cwd: root });
 
         assert.notEqual(code, 0);
-        assert.match(stderr, /^(bundling .*\n|Building the site…\n)*.*bad-.*\n$/);
+        assert.match(stderr, /^(Building the site…\n)?.*bad-.*\n$/);
         assert.doesNotMatch(stderr, /os error|Uncaught|\bE[A-Z]{4,}:/);
       });
     }
@@ -51,7 +51,7 @@ toolTest([LINUX], "a path that Deno guards is refused with its cause", (t) =>
         const { code, stderr } = await runTask([...command.split(" "), "/dev/shm/bad"], { cwd: root });
 
         assert.notEqual(code, 0);
-        assert.match(stderr, /^(bundling .*\n)?.*\/dev\/shm\/bad.*Deno guards \/dev.*\n$/);
+        assert.match(stderr, /^.*\/dev\/shm\/bad.*Deno guards \/dev.*\n$/);
       });
     }
   }));

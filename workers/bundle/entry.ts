@@ -5,14 +5,14 @@ import { commandNamed } from "../command/commands.js";
 
 /** Imported through a variable, so that a missing bundler is an error that can be caught. */
 const BUNDLER_URL = import.meta.resolve("./make_bundle.ts");
-/** A progress message appears after this long, which only happens on a slow or busy machine. */
+/** A terminal shows a progress message after this long, which only happens on a slow or busy machine. */
 const SILENT_MS_MAX = 3000;
 
 async function resolveEntry(name: string): Promise<string> {
-  const timer = setTimeout(
-    () => console.error(`bundling ${name}, once for its present version`),
-    SILENT_MS_MAX,
-  );
+  // Scripts read a command's stderr, so there it must not depend on the machine's speed.
+  const timer = Deno.stderr.isTerminal()
+    ? setTimeout(() => console.error(`Preparing ${name}; later starts are faster…`), SILENT_MS_MAX)
+    : undefined;
   try {
     const { makeBundle } = await import(BUNDLER_URL);
     return await makeBundle(name);
