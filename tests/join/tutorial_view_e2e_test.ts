@@ -15,6 +15,7 @@ import { CLUSTER, memberPath, tutorialCommand } from "../tcp/start/tutorial_comm
 import { keysAt, put } from "./terminal.ts";
 
 const PORTS = { infra1: 2379, infra2: 22379, infra3: 32379 };
+const PHONE_IN_LANDSCAPE = { width: 844, height: 390 };
 const COMMANDS = [1, 2, 3].map((number) => tutorialCommand(number, CLUSTER, "new"));
 
 interface Started {
@@ -27,6 +28,12 @@ interface Started {
 function timeOf(log: string, text: string): number {
   const line = log.split("\n").findLast((one) => one.includes(text))!;
   return new Date(/\d{4}-\S+ \S+/.exec(line)![0]).getTime();
+}
+
+/** Whether the quorum in the top bar and the column's tabs fit into their boxes. Runs in the page. */
+function barAndTabsAreWhole(): boolean {
+  const boxes = ["header .words", ":has(> [role=tablist])"].map((one) => document.querySelector(one));
+  return boxes.every((box) => box !== null && box.scrollWidth <= box.clientWidth + 1);
 }
 
 const STARTS: Record<string, (bench: Bench) => Promise<Started>> = {
@@ -92,6 +99,9 @@ for (const [how, start] of Object.entries(STARTS)) {
         const loggedMs = timeOf(log(), `became leader at term ${term}`) - timeOf(log(), "Injected fault");
         // A page that was starved for seconds gives no time.
         if (seconds) assert(Math.abs(1000 * Number(seconds) - loggedMs) <= 200, `${line}: ${loggedMs} ms`);
+
+        await page.setViewportSize(PHONE_IN_LANDSCAPE);
+        await page.waitForFunction(barAndTabsAreWhole);
 
         await page.getByRole("button", { name: /^Heal/ }).click();
         await account.getByText("You healed the network.").waitFor();

@@ -16,12 +16,13 @@ let { pips, quorum, sentence }: Props = $props();
   aria-hidden="true">
   {#each pips as pip, at (at)}<circle class="pip {pip}" cx={at * 14 + 6} cy="6" r="4.75" />{/each}
 </svg>
-<span class="words sub ellipsis"><b class="ink-text">{quorum}</b> {sentence}</span>
+<span class="words sub whole-sentences"><b class="ink-text">{quorum}</b> {sentence}</span>
 
 <style>
 @media (max-width: 799.9px) {
   .words {
     flex: 1 1 60%;
+    height: auto;
   }
 }
 </style>

@@ -20,7 +20,7 @@ function move(event: KeyboardEvent): void {
 }
 </script>
 
-<div class="hstack stretch gap-16 nowrap" role="tablist" aria-label={label}>
+<div class="hstack stretch gap-16" role="tablist" aria-label={label}>
   {#each tabs as tab (tab.name)}
     <button
       type="button"
@@ -41,6 +41,8 @@ button {
   min-height: var(--hit);
   padding-bottom: var(--s-2);
   color: var(--ink-2);
+  text-align: start;
+  word-break: keep-all;
 }
 [aria-selected="true"] {
   padding-bottom: 0;

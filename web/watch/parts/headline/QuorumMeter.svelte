@@ -104,27 +104,16 @@ const capsules = $derived.by(() => {
   {:else if short && !fact.isJoint}
     <b>{page.text.quorumShort(fact.needed, fact.size)}</b>
   {:else}
-    {#if hasShortForm}<span class="brief words wrap" aria-hidden="true">
+    {#if hasShortForm}<span class="brief words whole-sentences" aria-hidden="true">
         <RichText rich={page.text.quorumHolders(fact)} />
       </span>{/if}
-    <span class="words hstack stretch wrap"><RichText rich={siteLine ?? page.text.quorum(fact)} /></span>
+    <span class="words whole-sentences"><RichText rich={siteLine ?? page.text.quorum(fact)} /></span>
   {/if}
 </div>
 
 <style>
-/* A sentence that does not fit completely wraps to the next line, which is hidden. Screen readers still read it. The first line
-     begins with nothing, so that the first sentence can wrap, too. */
 .words {
-  flex-shrink: 1000;
-  column-gap: 0.28em;
-  height: var(--lh-sm);
-  margin-left: -0.28em;
   color: var(--ink-2);
-  overflow: hidden;
-}
-.words::before {
-  content: "";
-  height: var(--lh-sm);
 }
 .words :global(b) {
   color: var(--ink);
