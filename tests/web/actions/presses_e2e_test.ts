@@ -171,8 +171,9 @@ browserTest("without a mouse, people need at most twice the presses", "site", as
     await journey(page, hands);
     counted.push(await page.evaluate(() => presses));
     // Another first visit.
-    await page.evaluate(() => localStorage.clear());
     await page.goto("about:blank");
+    const devtools = await page.context().newCDPSession(page);
+    await devtools.send("Storage.clearDataForOrigin", { origin: new URL(url).origin, storageTypes: "all" });
     await page.goto(url);
   }
   const [mouse, keys] = counted as [Presses, Presses];
