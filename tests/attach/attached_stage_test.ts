@@ -149,6 +149,8 @@ Deno.test("the frame of an attached cluster holds what is reported, and claims n
     "applied up to 10; the entries are not reported",
     "no response yet",
   ]);
+  // Until /version has answered, the member may be etcd or Flotilla.
+  assert.equal(frame.members[1].report.notes[1], "3.5.0");
   assert.deepEqual([9, 10, 11, 12].map((index) => diskCountAt(index, frame, 2).count), [2, 2, 1, 0]);
   // What one member has applied is on the disks of a quorum, even if no other member reports.
   const members = frame.members.with(0, { ...frame.members[0], view: null });

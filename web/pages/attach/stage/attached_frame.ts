@@ -172,7 +172,8 @@ function reportOf(
   // The stage draws both as a question mark.
   const state = node.state === "needsLogin" ? "silent" : node.state;
   if (state === "answers" && status !== null) {
-    const release = watch!.release ? text.release(watch!.release) : `etcd ${status.version}`;
+    // A status gives an etcd version for Flotilla's members too, so only /version tells the program.
+    const release = watch!.release ? text.release(watch!.release) : status.version;
     const isTraced = isTrace(report!);
     const notes = [address, release, isTraced ? text.live : text.askedEvery];
     const words = [text.log.applied(applied), text.log.appliedShort(applied), text.log.upTo(applied)];
