@@ -30,10 +30,13 @@ function timeOf(log: string, text: string): number {
   return new Date(/\d{4}-\S+ \S+/.exec(line)![0]).getTime();
 }
 
-/** Whether the quorum in the top bar and the column's tabs fit into their boxes. Runs in the page. */
+/** Whether the quorum in the top bar and each tab of the column is whole or hidden. Runs in the page. */
 function barAndTabsAreWhole(): boolean {
-  const boxes = ["header .words", ":has(> [role=tablist])"].map((one) => document.querySelector(one));
-  return boxes.every((box) => box !== null && box.scrollWidth <= box.clientWidth + 1);
+  return [...document.querySelectorAll("header .words > b, [role=tab]")].every((part) => {
+    const own = part.getBoundingClientRect();
+    const box = part.closest(".words, :has(> [role=tablist])")!.getBoundingClientRect();
+    return own.right <= box.right + 1 || own.top >= box.bottom - 1;
+  });
 }
 
 const STARTS: Record<string, (bench: Bench) => Promise<Started>> = {

@@ -113,7 +113,7 @@ const form = $derived.by((): StageForm => {
 }
 .flat {
   grid-template:
-    "stage state" 120px "stage actions" minmax(100px, max-content)
+    "stage state" 120px "stage actions" max-content
     "log log" var(--log-height) "legend legend" auto / minmax(0, 1fr) 330px;
   overflow-y: auto;
 }
@@ -161,6 +161,9 @@ const form = $derived.by((): StageForm => {
   grid-area: 1 / 1 / 3 / -1;
   place-self: start end;
   margin: var(--s-12);
+}
+.flat > :global(.stage) {
+  min-height: 220px;
 }
 /* A story has its words and its button in the column. */
 .flat:not(:has(> .state)) > :global(.stage) {
