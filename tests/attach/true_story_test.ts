@@ -223,6 +223,27 @@ pageWalk("a real member's data is deleted only after the visitor has agreed", 1,
   assert.deepEqual(command.received, [{ kind: "remove", member: "n3" }]);
 });
 
+pageWalk("a new member is asked only where the runner says, unless it was added by hand", 1, async (test) => {
+  const { members, command } = await attachThrough(test.page, test.url, "control");
+  const isAsked = (port: number) => members.requests.some((request) => request.startsWith(`${port} `));
+
+  members.listed = [1, 2, 3, 4];
+  await accountOf(test.page).getByText("n4 was added.").waitFor();
+  await members.polled();
+  assert.equal(isAsked(4), false);
+
+  command.status.members.push({ name: "n4", site: "A", clientUrl: "http://127.0.0.1:4", running: true });
+  command.status.bridges = { "http://127.0.0.1:4": "http://127.0.0.1:14" };
+  members.replacements.set(14, 4);
+  await untilWhole(test.page, 4);
+  assert.deepEqual([isAsked(4), isAsked(14)], [false, true]);
+
+  members.listed = [1, 2, 3, 4, 5];
+  command.status.unmanaged = ["n5"];
+  await untilWhole(test.page, 5);
+  assert.equal(isAsked(5), true);
+});
+
 pageWalk("a double click on Restart restarts a member once", 1, async ({ page, url }) => {
   const { members, command } = await attachThrough(page, url, "control");
   const button = page.locator("[data-fault=stopped]").getByRole("button", { name: "Restart" });

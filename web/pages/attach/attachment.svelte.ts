@@ -125,7 +125,11 @@ export class Attachment {
   );
   /** Client URLs that members advertise, and that are not polled. */
   readonly offers: readonly Endpoint[] = $derived.by(() => {
-    const offered = new Set(this.nodes.flatMap(({ offered }) => offered ?? []));
+    // The runner names its own members. Only it knows where real etcd answers the page.
+    const others = this.control?.isByHand === false
+      ? this.nodes.filter(({ name }) => this.control!.status?.unmanaged.includes(name))
+      : this.nodes;
+    const offered = new Set(others.flatMap(({ offered }) => offered ?? []));
     return [...offered].filter((endpoint) => !this.#isPolled(endpoint));
   });
 
@@ -480,12 +484,6 @@ export class Attachment {
   #followRunner(): void {
     const members = this.control?.runner?.members;
     if (members === undefined) return;
-    // The member list can name a new member before the runner has told where it answers for it.
-    for (const watch of this.endpoints) {
-      if (watch.gateway.base !== (this.#baseOf(watch.endpoint) ?? watch.gateway.base)) {
-        this.#stopPolling(watch);
-      }
-    }
     for (const { clientUrl, running } of members) if (running) this.alsoAsk(clientUrl as Endpoint);
     for (const watch of this.endpoints.filter(({ error }) => error?.kind === "silent")) {
       const member = members.find(({ clientUrl }) => clientUrl === watch.endpoint);
