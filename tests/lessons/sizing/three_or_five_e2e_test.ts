@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readCourse } from "#lessons/course.ts";
 import { browserTest, listenForComplaints, newVisitor } from "../../support/browser.ts";
 import { assertShown } from "../../support/shown.ts";
-import { completeLesson, SCREENS } from "../playthrough/reader.ts";
+import { completeLesson, SCREENS, waitOutDoubleTap } from "../playthrough/reader.ts";
 
 const lesson = readCourse(["04-tolerance"]).lessons[0]!;
 
@@ -72,7 +72,11 @@ for (const [language, words] of Object.entries(ROUTE)) {
         const { y, height } = (await shown.boundingBox())!;
         assert.ok(y >= 0 && y + height <= SCREENS.phone.viewport.height, `${shown}`);
       }
-      for (const fold of ["survive", "fast"]) await page.locator(`[data-fold=${fold}]`).tap();
+      for (const fold of ["survive", "fast"]) {
+        // Scrolling can bring it to the place of the last tap.
+        await waitOutDoubleTap(page);
+        await page.locator(`[data-fold=${fold}]`).tap();
+      }
       assert.doesNotMatch((await texts("main"))[0]!, words.site);
       assert.equal((await texts("[data-loss=none] td"))[0]!.trim(), latency);
       const sizes = await texts("[data-answer=fast] tbody td");
