@@ -3,6 +3,7 @@
 
 import { Buffer } from "node:buffer";
 import { fileText } from "#core/base/file_text.ts";
+import { readLargeFile } from "../disk/files.ts";
 
 export const MIB = 1 << 20;
 
@@ -43,7 +44,7 @@ export function readLimited(
   const read = (bytes: number) => fill(input ?? file!, new Uint8Array(bytes));
   const parts = [read(Math.min(MIB, expected.bytesMax + 1))];
   if (expected.mayStartWith?.(parts[0]!) === false) return parts[0]!;
-  if (info?.isFile && info.size > MIB && info.size <= expected.bytesMax) return Deno.readFileSync(path);
+  if (info?.isFile && info.size > MIB && info.size <= expected.bytesMax) return readLargeFile(path);
   for (let total = parts[0]!.length; Math.max(total, info?.size ?? 0) <= expected.bytesMax;) {
     if (parts.at(-1)!.length < MIB) return new Uint8Array(Buffer.concat(parts));
     parts.push(read(MIB));
