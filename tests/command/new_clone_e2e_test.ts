@@ -1,9 +1,11 @@
 // No command depends on another having run, and none repeats another's work.
 
 import assert from "node:assert/strict";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 import { DENO, newCloneTest } from "./new_clone.ts";
 
 const FORGET = "rm -rf .cache dist";
+const WAYS = ["./flotilla", `${DENO} task -q`];
 
 /** A cheap first use: its arguments, and what it prints. */
 const FIRST_USES: Readonly<Record<string, readonly [string, RegExp]>> = {
@@ -22,9 +24,10 @@ newCloneTest("each subcommand starts by itself with an empty .cache", async ({ r
   const names = [...overview.matchAll(/^ {2}(\S+)/gm)].map(([, name]) => name!);
   assert.deepEqual(Object.keys(FIRST_USES).filter((name) => !names.includes(name)), []);
 
-  for (const name of names) {
+  for (const [at, name] of names.entries()) {
     await test.step(name, async () => {
-      for (const way of ["./flotilla", `${DENO} task -q`]) {
+      // Each start bundles the subcommand, so the short form takes the ways in turns.
+      for (const way of IS_LONG_FORM ? WAYS : [WAYS[at % WAYS.length]]) {
         const help = await run(`${FORGET}; ${way} ${name} --help`);
         assert.match(help, /usage|\[flags\]/i);
         assert.doesNotMatch(help, /^usage: (flotilla|npm)/m);
@@ -58,7 +61,7 @@ newCloneTest("each subcommand starts by itself with an empty .cache", async ({ r
     assert.equal(await run("./flotilla lessons quorum"), "");
 
     await run("rm -r node_modules");
-    for (const way of ["./flotilla", `${DENO} task -q`]) {
+    for (const way of WAYS) {
       assert.match(await run(`${way} lessons --help`), /#\/learn/);
     }
   });

@@ -31,6 +31,8 @@ const CHECK_GROUPS = ["style", "types"];
 const LONG_FORMS: readonly TestRun[] = [
   { file: "extras/graders/tests/check/languages_e2e_test.ts", args: ["--all"] },
   { file: "tests/command/manual_e2e_test.ts", args: ["--all"] },
+  { file: "tests/command/new_clone_e2e_test.ts", args: ["--all"] },
+  { file: "tests/lessons/page/double_click_slow_test.ts", args: ["--all"] },
   { file: "tests/join/interrupted_e2e_test.ts", args: ["--all"] },
   { file: "tests/join/service_starts_e2e_test.ts", args: ["--all"] },
   { file: "tests/join/walk_e2e_test.ts", args: ["--all"] },

@@ -7,6 +7,7 @@ import type { Locator, Page } from "playwright-core";
 import { LESSON_END, lessonHash } from "#web/addresses/lessons.ts";
 import { readCourse } from "#lessons/course.ts";
 import { pageWalk } from "../../support/in_process.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 /** The buttons that are made for repeated presses, such as one more member, or one move back. */
 const REPEATED = /^(undo|show|Move (up|down)|Add a|Remove a)/;
@@ -71,7 +72,9 @@ async function pressEach(page: Page, isHere: () => boolean): Promise<number> {
 
 pageWalk("a double click on a button of a lesson does one thing", 1, async ({ page, url }) => {
   let count = 0, conclusionCount = 0;
-  for (const lesson of readCourse().lessons) {
+  // The lessons share their controls, so the short form takes every third.
+  const stride = IS_LONG_FORM ? 1 : 3;
+  for (const lesson of readCourse().lessons.filter((_, at) => at % stride === 0)) {
     for (const { id } of lesson.steps) {
       // This step's button reloads the page, so second_click_e2e_test.ts clicks it in a browser.
       if (id === "tab") continue;
@@ -85,8 +88,8 @@ pageWalk("a double click on a button of a lesson does one thing", 1, async ({ pa
     count += await pressEach(page, isAtEnd);
   }
 
-  assert(count > 300, `only ${count} buttons`);
-  assert(conclusionCount > 10, `only ${conclusionCount} conclusions`);
+  assert(count > 300 / stride, `only ${count} buttons`);
+  assert(conclusionCount > 10 / stride, `only ${conclusionCount} conclusions`);
 });
 
 pageWalk("a double click on a button of a brief does one thing", 1, async ({ page, url }) => {
