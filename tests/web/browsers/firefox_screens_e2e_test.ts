@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
-// Firefox sizes flex items and clamped text in its own way, so the first screens are checked there too.
+// Firefox sizes flex items and clamped text in its own way, so the first screens are checked there too. Its
+// JavaScript engine must also give the figures that an address promises.
 
 import assert from "node:assert/strict";
 import { rm } from "node:fs/promises";
@@ -22,11 +23,11 @@ const firefox = ENGINES.find(({ name }) => name === "Firefox")!;
 const missing = firefox.programs.filter((program) => !has(program));
 if (missing.length > 0) reportSkipped(firefox.name, install(...missing));
 
-Deno.test("in Firefox, nothing on the first screens is covered or cut", {
+Deno.test("in Firefox, the page is as in Chromium", {
   ignore: missing.length > 0,
   sanitizeOps: false,
   sanitizeResources: false,
-}, async () => {
+}, async (test) => {
   await using cleanup = new AsyncDisposableStack();
   const [home, site] = [await Deno.makeTempDir(), await buildSite("site")];
   cleanup.defer(() => Deno.remove(site, { recursive: true }));
@@ -34,18 +35,35 @@ Deno.test("in Firefox, nothing on the first screens is covered or cut", {
   const server = cleanup.adopt(serveFolder(site), (server) => server.close());
   const tab = cleanup.adopt(await firefox.start(home), (tab) => tab.close());
 
-  const faults: string[] = [];
-  for (const [language, screen] of VISITS) {
-    await tab.resize(screen);
-    for (const [address, part] of Object.entries(FIRST_SCREENS)) {
-      await tab.open(`${server.url}?lang=${language}#/${address}`);
-      await tab.evaluate(drawn, part);
-      const found = (await Promise.all(SCREEN_CHECKS.map((check) => tab.evaluate(check)))).flat();
-      faults.push(...found.map((fault) => `${address}, ${screen.width} px, ${language}: ${fault}`));
+  await test.step("nothing on the first screens is covered or cut", async () => {
+    const faults: string[] = [];
+    for (const [language, screen] of VISITS) {
+      await tab.resize(screen);
+      for (const [address, part] of Object.entries(FIRST_SCREENS)) {
+        await tab.open(`${server.url}?lang=${language}#/${address}`);
+        await tab.evaluate(drawn, part);
+        const found = (await Promise.all(SCREEN_CHECKS.map((check) => tab.evaluate(check)))).flat();
+        faults.push(...found.map((fault) => `${address}, ${screen.width} px, ${language}: ${fault}`));
+      }
     }
-  }
 
-  assert.deepEqual(faults, []);
+    assert.deepEqual(faults, []);
+  });
+
+  await test.step("a hundred crashes have the figures of tests/timing/crash_run_slow_test.ts", async () => {
+    await tab.resize(SCREENS.laptop);
+    await tab.open(`${server.url}?lang=en#/watch/crashes?n=5&timeouts=150-180,150-300&seed=101&v=6`);
+    await tab.evaluate(drawn, "[data-result=complete] ~ [data-result=complete]");
+
+    const text = await tab.evaluate(() => document.querySelector("main")!.innerText);
+
+    const figures = text.matchAll(/(\d+) needed\s+another term\s+median (\d+)\sms\s+slowest tenth (\d+)/g);
+    assert.deepEqual([...figures].map((match) => match.slice(1).map(Number)), [[31, 182, 358], [
+      6,
+      189,
+      260,
+    ]]);
+  });
 });
 
 /** Runs in the page. */
