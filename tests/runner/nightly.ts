@@ -45,6 +45,7 @@ export const NIGHTLY: readonly string[] = [
   "tests/lessons/exam/closing_exam_slow_test.ts",
   "tests/lessons/moves/search_slow_test.ts",
   "tests/lessons/page/lessons_page_e2e_test.ts",
+  "tests/lessons/playthrough/every_lesson_e2e_test.ts",
   "tests/lessons/scenario_language/literal_rules_slow_test.ts",
   "tests/lessons/sizing/three_or_five_e2e_test.ts",
   "tests/lessons/sizing/your_turn_e2e_test.ts",
