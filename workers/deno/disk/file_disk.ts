@@ -5,15 +5,8 @@
 // page cache synchronously. The sync runs on a thread, so that a slow disk does not delay heartbeats, unless
 // the disk is faster than the handoff to that thread.
 
-import {
-  exists,
-  isOutOfSpace,
-  openWithRetry,
-  readLargeFile,
-  syncDirectory,
-  syncFile,
-  syncPath,
-} from "./files.ts";
+import { exists, isOutOfSpace, openWithRetry, syncDirectory, syncFile, syncPath } from "./files.ts";
+import { readLargeFile } from "./read_large_file.ts";
 import { assert } from "#core/base/assert.ts";
 import { type DiskFiles, type DiskOp, type DiskWrite, disposableBytes } from "#core/base/disk.ts";
 import type { Disk, OnWritten } from "#core/member/ports.ts";

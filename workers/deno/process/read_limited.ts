@@ -3,7 +3,7 @@
 
 import { Buffer } from "node:buffer";
 import { fileText } from "#core/base/file_text.ts";
-import { readLargeFile } from "../disk/files.ts";
+import { readLargeFile } from "../disk/read_large_file.ts";
 
 export const MIB = 1 << 20;
 

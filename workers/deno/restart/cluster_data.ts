@@ -6,7 +6,7 @@ import type { MemberId } from "#core/base/ids.ts";
 import { hasClusterFlags } from "#core/etcd/join/remembered.ts";
 import { RECORD_HEADER_BYTES } from "#core/member/wal/record.ts";
 import { decodeHead, HEAD_RECORD_BYTES, type WalIdentity } from "#core/member/wal/segment.ts";
-import { readLargeFile } from "../disk/files.ts";
+import { readLargeFile } from "../disk/read_large_file.ts";
 import { type HeldMember, memberIn, membersInFolder } from "./folder.ts";
 import { creationTimeOf } from "./start_file.ts";
 
