@@ -12,7 +12,7 @@ if %errorlevel% equ 0 goto deno
 rem A Node that is too old says so itself.
 call node --version >nul 2>&1
 if %errorlevel% equ 0 goto node
-echo flotilla: install Node 20.19, 22.12 or newer (https://nodejs.org), or Deno 2.9 or newer (https://deno.com) 1>&2
+echo flotilla: install Node 26 or newer (https://nodejs.org), or Deno 2.9 or newer (https://deno.com) 1>&2
 exit /b 127
 
 :deno

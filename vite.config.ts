@@ -1,8 +1,6 @@
 // Configures how the site is built and served. All URLs are relative, so that `dist/` works from any folder
 // of a static host, and nothing is inlined, so that a strict Content-Security-Policy works.
 
-// The build renders pages with the page's own code, and Node 20 lacks the same functions as old browsers.
-import "./workers/browser/polyfills.ts";
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { defineConfig } from "vite";
 import { lessons } from "./web/build/lessons_plugin.ts";

@@ -19,7 +19,7 @@ require_deno() {
   if [ -n "${DENO:-}" ]; then
     printf '%s\n' "$1: there is no program $DENO; set DENO to the path of Deno's executable" >&2
   else
-    echo "$1: install Node 20.19, 22.12 or newer (https://nodejs.org), or Deno 2.9 or newer (https://deno.com)" >&2
+    echo "$1: install Node 26 or newer (https://nodejs.org), or Deno 2.9 or newer (https://deno.com)" >&2
   fi
   exit 127
 }

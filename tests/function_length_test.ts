@@ -3,7 +3,7 @@
 // that packing code gains nothing.
 
 import assert from "node:assert/strict";
-import ts from "typescript";
+import { parseSync } from "rolldown/utils";
 
 const ROOT = new URL("../", import.meta.url);
 const STATEMENTS_MAX = 65;
@@ -31,35 +31,45 @@ function scriptsOf(text: string): string {
   return code;
 }
 
+const STATEMENT = /^(?!Block).*(Statement|Declaration)$/;
+const FUNCTION = /^(Arrow)?Function(Declaration|Expression)$/;
+const CLASS_ELEMENT = /^(Method|Property)Definition$/;
+
+function childrenOf(node) {
+  return Object.values(node).flat().filter((child) => child?.type !== undefined);
+}
+
 /** Includes those of nested blocks and functions. */
-function statementCountOf(node: ts.Node): number {
-  let count = ts.isStatement(node) && !ts.isBlock(node) ? 1 : 0;
-  ts.forEachChild(node, (child) => {
-    count += statementCountOf(child);
-  });
-  return count;
+function statementCountOf(node): number {
+  // The declaration in a loop's head is no statement of its own.
+  const isHead = (child) => child.type === "VariableDeclaration" && node.type.startsWith("For");
+  return childrenOf(node).reduce(
+    (count, child) => count + statementCountOf(child) - Number(isHead(child)),
+    Number(STATEMENT.test(node.type)),
+  );
 }
 
 /** The long functions without a reason, as "path:line name, N statements". */
 function longFunctions(path: string, text: string): string[] {
   const code = path.endsWith(".svelte") ? scriptsOf(text) : text;
-  const file = ts.createSourceFile(path.replace(/svelte$/, "ts"), code, ts.ScriptTarget.Latest, true);
-  const found: string[] = [];
-  const lineOf = (position: number) => file.getLineAndCharacterOfPosition(position).line + 1;
-  const visit = (node: ts.Node): void => {
-    if (ts.isFunctionLike(node) && "body" in node && node.body) {
-      const first = lineOf(node.getStart(file));
-      const count = statementCountOf(node.body);
-      const statement = ts.findAncestor(node, (around) =>
-        ts.isStatement(around) || ts.isClassElement(around)) ?? node;
-      const before = code.slice(statement.getFullStart(), statement.getStart(file));
-      if (count > STATEMENTS_MAX && !/^\s*(\/\/|\/?\*+) Long: /m.test(before)) {
-        found.push(`${path}:${first} ${node.name?.getText(file) ?? "function"}, ${count} statements`);
-      }
-    }
-    ts.forEachChild(node, visit);
+  const { program, comments, errors } = parseSync(path.replace(/svelte$/, "ts"), code);
+  assert.deepEqual(errors, [], path);
+  const hasReason = (start: number): boolean => {
+    const comment = comments.findLast(({ end }) => end <= start);
+    if (!comment || !/^\s*(export\s+(default\s+)?)?$/.test(code.slice(comment.end, start))) return false;
+    return /^\s*\** ?Long: /m.test(comment.value) || hasReason(comment.start);
   };
-  visit(file);
+  const found: string[] = [];
+  const visit = (node, around): void => {
+    const statement = STATEMENT.test(node.type) || CLASS_ELEMENT.test(node.type) ? node : around;
+    const count = FUNCTION.test(node.type) && node.body ? statementCountOf(node.body) : 0;
+    if (count > STATEMENTS_MAX && !hasReason(statement.start)) {
+      const line = code.slice(0, node.start).split("\n").length;
+      found.push(`${path}:${line} ${(node.id ?? statement.key)?.name ?? "function"}, ${count} statements`);
+    }
+    for (const child of childrenOf(node)) visit(child, statement);
+  };
+  visit(program, program);
   return found;
 }
 

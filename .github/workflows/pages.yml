@@ -46,7 +46,7 @@ jobs:
           ref: ${{ github.event.workflow_run.head_sha || github.sha }}
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - id: pages
         uses: actions/configure-pages@v6
       - run: ./flotilla site _site --base "${{ steps.pages.outputs.base_url }}/" --source "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"

@@ -23,7 +23,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - name: Check that the tag names the version in package.json
         run: test "$GITHUB_REF_NAME" = "v$(./flotilla --version)"
       - run: ./flotilla release

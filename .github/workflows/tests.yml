@@ -20,7 +20,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --privileged --shm-size 2g
     steps:
       - uses: actions/checkout@v5

@@ -35,7 +35,7 @@ async function flotilla(
 
 Deno.test("a mistake is answered with one line and an exit code", async () => {
   const empty = await Deno.makeTempDir();
-  const old = 'data:text/javascript,Object.defineProperty(process,"versions",{value:{node:"20.18.3"}})';
+  const old = 'data:text/javascript,Object.defineProperty(process,"versions",{value:{node:"25.9.0"}})';
   Deno.writeTextFileSync(`${empty}/old-deno`, "#!/bin/sh\necho deno 2.8.3", { mode: 0o755 });
 
   const answers = await Promise.all([
@@ -51,8 +51,8 @@ Deno.test("a mistake is answered with one line and an exit code", async () => {
     [2, /^flotilla: there is no subcommand "membr"; did you mean "member"\?\n$/],
     [2, /^flotilla: there is no subcommand "xyz"; \.\/flotilla --help lists them\n$/],
     [2, /^flotilla: unknown flag --prot; did you mean --port\?\n$/],
-    [1, /^flotilla: Node 20\.18\.3 is too old; install Node 20\.19 or newer .*\n$/],
-    [1, /^flotilla: Deno 2\.9 or newer is needed, but \S+ is 2\.8\.3; install 2\.9\.6 .*\n$/],
+    [1, /^flotilla: Node 25\.9\.0 is too old; install Node 26 or newer .*\n$/],
+    [1, /^flotilla: Deno 2\.9 or newer is needed, but \S+ is 2\.8\.3; install 2\.9\.10 .*\n$/],
   ];
   for (const [at, [code, line]] of wanted.entries()) {
     assert.match(answers[at]!.stderr, line);

@@ -42,9 +42,3 @@ Deno.test("no lockfile names a registry", () => {
   assert.doesNotMatch(read("package-lock.json"), /"resolved": "\w+:/);
   assert.doesNotMatch(read("deno.lock"), /"tarball"/);
 });
-
-Deno.test("package-lock.json has no libc field, which an install by npm 10 would remove", () => {
-  const paths = Object.keys(packages).filter((path) => "libc" in packages[path]);
-
-  assert.deepEqual(paths, [], "run npx npm@10 install --package-lock-only");
-});

@@ -35,8 +35,7 @@ toolTest([LINUX, "npm"], "only the packed package.json lacks `prepare`", async (
       "cd ..; npm pack ./clone",
       "npm run prepare",
       "npm install -g .",
-      // This is what npm 10 runs for `npm pack --ignore-scripts`.
-      "npm_command=pack npm_config_ignore_scripts=true node workers/build/prepare.js",
+      "npm pack --ignore-scripts",
     ];
     for (const script of others) {
       await test.step(script, async () => assert.equal(await manifestAfter(script), original));

@@ -61,7 +61,7 @@ for (const [name, [machine, runtime]] of Object.entries(WORKING)) {
 const FAILING: Readonly<Record<string, readonly [Machine, RegExp]>> = {
   "neither": [
     { programs: {} },
-    /^[^\n]+: install Node 20\.19, 22\.12 or newer .* or Deno 2\.9 or newer .*\n$/,
+    /^[^\n]+: install Node 26 or newer .* or Deno 2\.9 or newer .*\n$/,
   ],
   "only an old Node": [
     { programs: { node: OLD_NODE } },

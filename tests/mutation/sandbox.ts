@@ -29,6 +29,9 @@ export interface Sample {
 
 const CHANGE_LENGTH_MAX = 70;
 
+/** Goes before an expression of the markup, which Stryker would otherwise mutate as a statement. */
+const ASSIGNMENT = "const expression = ";
+
 const SOURCE_COUNT_MAX = 150;
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
@@ -126,7 +129,7 @@ export async function makeSandbox(
       return [`${file}.${part.start}.ts`, {
         ...part,
         file,
-        text: above + (part.isExpression ? `(${code})` : code),
+        text: above + (part.isExpression ? `${ASSIGNMENT}(${code})` : code),
       }];
     })
   ));
@@ -147,7 +150,10 @@ export async function makeSandbox(
   for (const { name, content } of files.filter(({ name }) => mutated.has(name)).reverse()) {
     const { file, start, end, isExpression } = parts.get(name)!,
       source = Deno.readTextFileSync(`${root}/${file}`);
-    const code = withSwitches(isExpression ? content.trim().replace(/;$/, "") : content, chosen);
+    const code = withSwitches(
+      isExpression ? content.replace(ASSIGNMENT, "").trim().replace(/;$/, "") : content,
+      chosen,
+    );
     await Deno.writeTextFile(`${root}/${file}`, source.slice(0, start) + code + source.slice(end));
   }
   const seen = new Map<string, number>();

@@ -3,7 +3,7 @@
 import { readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { normalizePath, type Plugin, runnerImport } from "vite";
+import { normalizePath, type Plugin } from "vite";
 import { pathOf } from "../../workers/command/project.js";
 import { EXTRAS } from "../extras.ts";
 import { virtualModules } from "./virtual_modules.ts";
@@ -28,27 +28,11 @@ const MODULES: Readonly<Record<string, () => string>> = {
   },
 };
 
-interface ContentModule {
-  pageContent(): object;
-}
-
-/** Node 20, which builds the package, cannot import TypeScript by itself. */
-const importedByVite = new Map<string, ContentModule>();
-
 export function extras(): Plugin {
   const contents = new Map(EXTRAS.flatMap(({ content }) => content ? [[content.module, content.entry]] : []));
   const names = [...Object.keys(MODULES), ...contents.keys()];
   return {
     name: "extras",
-    // Vite gives such an import 60 seconds. Later, a slow machine would spend them compiling components.
-    async buildStart() {
-      if ("Deno" in globalThis) return;
-      for (const file of [...contents.values()].map(pathOf)) {
-        if (importedByVite.has(file)) continue;
-        const { module } = await runnerImport<ContentModule>(file);
-        importedByVite.set(file, module);
-      }
-    },
     ...virtualModules(names, function (name) {
       const entry = contents.get(name);
       if (entry === undefined) return MODULES[name]!();
@@ -62,7 +46,7 @@ export function extras(): Plugin {
 }
 
 async function content(file: string): Promise<string> {
-  const { pageContent } = importedByVite.get(file) ?? await import(pathToFileURL(file).href);
+  const { pageContent } = await import(pathToFileURL(file).href);
   const values = pageContent();
   return `export const { ${Object.keys(values)} } = JSON.parse(${JSON.stringify(JSON.stringify(values))});`;
 }

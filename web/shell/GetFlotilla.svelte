@@ -10,15 +10,15 @@ import { IS_INSTALLED, SOURCE } from "../app/program.ts";
 const TEXTS = {
   en: {
     clone:
-      "First get Flotilla. Besides Git, it needs either Node 20.19, 22.12 or newer, or Deno 2.9 or newer. Run the other commands in the new folder.",
+      "First get Flotilla. Besides Git, it needs either Node 26 or newer, or Deno 2.9 or newer. Run the other commands in the new folder.",
     unknown:
-      "Run these in a clone of Flotilla’s repository. They need either Node 20.19, 22.12 or newer, or Deno 2.9 or newer.",
+      "Run these in a clone of Flotilla’s repository. They need either Node 26 or newer, or Deno 2.9 or newer.",
   },
   zh: {
     clone:
-      "先获取 Flotilla。除了 Git，只需要 Node（20.19、22.12 或更新版本）或 Deno（2.9 或更新版本）。其余命令都在新目录里运行。",
+      "先获取 Flotilla。除了 Git，只需要 Node（26 或更新版本）或 Deno（2.9 或更新版本）。其余命令都在新目录里运行。",
     unknown:
-      "克隆 Flotilla 的代码仓库，在它的目录里运行以下命令，只需要 Node（20.19、22.12 或更新版本）或 Deno（2.9 或更新版本）。",
+      "克隆 Flotilla 的代码仓库，在它的目录里运行以下命令，只需要 Node（26 或更新版本）或 Deno（2.9 或更新版本）。",
   },
 };
 const page = getPage();

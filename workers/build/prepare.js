@@ -8,6 +8,9 @@ import process from "node:process";
 import { pathOf } from "../command/project.js";
 import { stripManifest } from "./packed_manifest.js";
 
+const command = process.env.npm_command ?? "";
+const isPacking = ["pack", "publish"].includes(command);
+
 // For a Git URL, npm runs this twice. The first time, with this variable, it only installs the build tools.
 if (process.env._PACOTE_NO_PREPARE_) process.exit(0);
 if (isInstallInOwnClone()) process.exit(0);
@@ -23,17 +26,11 @@ const { build } = await import("vite");
 const quiet = { rolldownOptions: { checks: { pluginTimings: false } } };
 await build({ configFile: pathOf("vite.config.ts"), logLevel: "warn", build: quiet });
 await build({ configFile: pathOf("workers/build/members.config.ts"), build: quiet });
-if (isPacking()) stripManifest();
-
-/** With --ignore-scripts, npm 10 runs `prepare` all the same, but not `postpack`. */
-function isPacking() {
-  const { npm_command: command = "", npm_config_ignore_scripts: ignoresScripts } = process.env;
-  return ["pack", "publish"].includes(command) && ignoresScripts !== "true";
-}
+if (isPacking) stripManifest();
 
 /** The second time for a Git URL has the same command, but npm's project is then the user's, and not this one. */
 function isInstallInOwnClone() {
-  const { npm_command: command = "", npm_config_local_prefix: project } = process.env;
-  if (project === undefined || ["pack", "publish", "run", "run-script"].includes(command)) return false;
+  const project = process.env.npm_config_local_prefix;
+  if (project === undefined || isPacking || ["run", "run-script"].includes(command)) return false;
   return existsSync(project) && realpathSync(project) === realpathSync(pathOf(""));
 }

@@ -1,6 +1,6 @@
 // @ts-check
 // One table of flags per command gives its parser, its --help and its error messages. Shell completion reads
-// the help. This is JavaScript because Node 20 runs it too, for `flotilla play`, `class` and `site`.
+// the help. This is JavaScript because the launcher uses it, and Node strips no types in an installed package.
 
 import { parseArgs } from "node:util";
 import { closest } from "./suggest.js";

@@ -7,7 +7,8 @@ import { text } from "node:stream/consumers";
 import { abortRequest } from "#workers/deno/net/abort_request.ts";
 
 export const TIMEOUT_MS = 1_500;
-const agent = new http.Agent({ keepAlive: true, noDelay: true });
+// An agent turns Nagle's algorithm off by default.
+const agent = new http.Agent({ keepAlive: true });
 
 export interface StatusResponse {
   readonly header: { readonly member_id: string };

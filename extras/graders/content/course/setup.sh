@@ -6,7 +6,7 @@ apt-get update
 go=$(apt-cache search --names-only '^golang-1\.[0-9]+-go$' | cut -d- -f2 | sort -V | tail -n 1)
 apt-get install -y nodejs npm "golang-$go-go"
 ln -sf "/usr/lib/go-$go/bin/go" /usr/local/bin/go
-npm install -g node@22 npm@10 # Ubuntu's own are too old for Flotilla.
+npm install -g node@26 npm@11 # Ubuntu's own are too old for Flotilla.
 hash -r
 packed=$(mktemp -d)
 npm pack --quiet --allow-git=all --pack-destination "$packed" PACKAGE
