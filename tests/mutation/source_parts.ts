@@ -14,7 +14,6 @@ export interface SourcePart {
 const EXPRESSIONS: Readonly<Record<string, string>> = {
   IfBlock: "test",
   ExpressionTag: "expression",
-  ClassDirective: "expression",
 };
 /** They have no mutants. A shorthand such as `{x}` must also stay as it is. */
 const PLAIN = /^(Identifier|MemberExpression)$/;

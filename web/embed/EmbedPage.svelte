@@ -112,10 +112,14 @@ $effect(() => {
 <svelte:window onkeydown={press} />
 
 <main
-  class="columns clips on-panel"
-  class:alone={!subject?.hasCluster}
-  class:asked={session.questions.asked !== null}
-  class:listed={room.hasChapters && begun && !broken && !session.questions.asked}
+  class={[
+    "columns clips on-panel",
+    {
+      alone: !subject?.hasCluster,
+      asked: session.questions.asked !== null,
+      listed: room.hasChapters && begun && !broken && !session.questions.asked,
+    },
+  ]}
   data-embed={error === null ? (begun ? "begun" : "still") : "error"}>
   <section class="words scrolls flex-column size-md align-top gap-8">
     {#if error !== null}
@@ -165,8 +169,7 @@ $effect(() => {
   </section>
   {#if error === null && subject?.hasCluster}
     <div
-      class="picture columns"
-      class:side-by-side={log === "beside"}
+      class={["picture columns", { "side-by-side": log === "beside" }]}
       style:--log-height="{log === null ? 0 : 88 + 36 * session.display.members.length}px">
       <Stage form="embed" hasLog={log !== null} />
       {#if log}<LogMatrix />{/if}

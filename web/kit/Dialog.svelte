@@ -30,8 +30,7 @@ function modal(dialog: HTMLDialogElement) {
 
 <!-- The page's shortcuts must not act behind the dialog. -->
 <dialog
-  class="text-md ink-text"
-  class:wide={isWide}
+  class={["text-md ink-text", { wide: isWide }]}
   aria-label={title}
   onclose={close}
   onkeydown={(event) => event.stopPropagation()}

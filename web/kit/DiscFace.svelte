@@ -31,9 +31,9 @@ let {
 }: Props = $props();
 </script>
 
-<circle class="disc" class:stopped={isStopped} class:unheard={isUnheard} cx={x} cy={y} r={radius} />
+<circle class={["disc", { stopped: isStopped, unheard: isUnheard }]} cx={x} cy={y} r={radius} />
 {#if isHatched}<Hatched {x} {y} {radius} />{/if}
-<circle class="outline {outline}" class:row={isThin} cx={x} cy={y} r={radius - inset} />
+<circle class={["outline", outline, { row: isThin }]} cx={x} cy={y} r={radius - inset} />
 
 <style>
 .row {

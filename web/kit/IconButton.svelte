@@ -14,6 +14,6 @@ interface Props extends HTMLButtonAttributes {
 let { icon, label, size = 16, isOn = false, ...attributes }: Props = $props();
 </script>
 
-<button type="button" class="ibtn" class:on={isOn} aria-label={label} title={label} {...attributes}>
+<button type="button" class={["ibtn", { on: isOn }]} aria-label={label} title={label} {...attributes}>
   <Icon name={icon} {size} />
 </button>

@@ -29,7 +29,7 @@ void attempt();
 {#if result === null}{@render pending?.()}
 {:else if "default" in result}<Boundary>{@render children(result.default)}</Boundary>
 {:else}
-  <div class="failure" class:float={onclose} {@attach onclose && closedByEscape(() => void onclose())}>
+  <div class={["failure", { float: onclose }]} {@attach onclose && closedByEscape(() => void onclose())}>
     <LoadFailure error={result.error} retry={attempt} />
     {#if onclose}<IconButton icon="close" label={page.text.error.dismiss} size={14} onclick={onclose} />{/if}
   </div>

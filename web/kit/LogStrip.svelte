@@ -24,9 +24,7 @@ const GAP = 3;
 {#each cells as cell, at (at)}
   <g class="t{(cell?.term ?? 0) % 6}" transform="translate({x + at * (width + GAP)} {y})">
     <rect
-      class:empty={!cell}
-      class:open={cell?.isUncommitted}
-      class:changed={cell?.isMarked}
+      class={{ empty: !cell, open: cell?.isUncommitted, changed: cell?.isMarked }}
       {width}
       {height}
       rx={width / 7} />

@@ -22,9 +22,11 @@ function drawn(role: Still["members"][number]["role"], term: number): DrawnRole 
 <svg viewBox="0 0 {WIDTH} {HEIGHT}" role="img" aria-label={label}>
   <SmallRing {members} cuts={still.cuts} x={62} y={HEIGHT / 2} radius={42} dot={count > 5 ? 11 : 13} />
   {#each still.members as { cells }, at (at)}
-    {@const y = HEIGHT / 2 + (at - count / 2) * rowHeight}
-    {@const slots = Array.from({ length: STILL_CELLS_MAX }, (_, column) =>
-      cells.find(({ index }) => index === still.firstIndex + column),
+    {const y = $derived(HEIGHT / 2 + (at - count / 2) * rowHeight)}
+    {const slots = $derived(
+      Array.from({ length: STILL_CELLS_MAX }, (_, column) =>
+        cells.find(({ index }) => index === still.firstIndex + column),
+      ),
     )}
     <text x="136" y={y + rowHeight / 2 + 3} font-size="9" text-anchor="end">{at + 1}</text>
     <LogStrip

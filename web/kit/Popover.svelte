@@ -71,7 +71,7 @@ function pressVeil(event: Event): void {
   tabindex="-1"
   aria-label={label}
   {...attributes}
-  class:placed={at}
+  class={[attributes.class, { placed: at }]}
   style:left
   style:top
   style:width={width && `${width}px`}

@@ -28,8 +28,7 @@ const fontSize = $derived(radius * (strong ? 0.9 : 1.2));
     isHatched={stopped && !unheard}
     isThin={!strong} />
   <text
-    class="disc-number"
-    class:stopped
+    class={["disc-number", { stopped }]}
     {x}
     y={y + fontSize * 0.367}
     text-anchor="middle"

@@ -30,22 +30,21 @@ const arm = $derived(round(dot * 0.62));
 </script>
 
 {#each new Set(groups.map(({ isQuorum }) => isQuorum).sort()) as isQuorum (isQuorum)}
-  {@const alike = groups.filter((group) => group.isQuorum === isQuorum)}
-  {@const d = alike.map((group) => groupOutline(group.members.map((at) => places[at]!))).join("")}
+  {const alike = $derived(groups.filter((group) => group.isQuorum === isQuorum))}
+  {const d = $derived(alike.map((group) => groupOutline(group.members.map((at) => places[at]!))).join(""))}
   <path class={isQuorum ? "water-line" : "shore-line"} {d} stroke-width={shore[0] + shore[1]} />
   <path class={isQuorum ? "water-fill" : "shore-fill"} {d} stroke-width={shore[0]} />
 {/each}
 {#if hasQuorum !== undefined && members.length > 1}<circle
-    class="ring"
-    class:works={hasQuorum}
+    class={["ring", { works: hasQuorum }]}
     cx={x}
     cy={y}
     r={radius} />{/if}
 {#each cuts ? ringLinks(places, cuts) : [] as { path, isHalf } (path)}
-  <path class="way" class:half={isHalf} d={path} />
+  <path class={["way", { half: isHalf }]} d={path} />
 {/each}
 {#each members as { role, term }, at (at)}
-  {@const { x, y } = places[at]!}
+  {const { x, y } = $derived(places[at]!)}
   {#if member}
     {@render member(at, { x, y })}
   {:else if term !== undefined}
@@ -54,7 +53,7 @@ const arm = $derived(round(dot * 0.62));
     <circle class="gone" cx={x} cy={y} r={dot + 0.6} />
     <path class="cross" d="M{x} {y}m{-arm} {-arm}l{2 * arm} {2 * arm}m0 {-2 * arm}l{-2 * arm} {2 * arm}" />
   {:else}
-    <circle class="up" class:works={hasQuorum} cx={x} cy={y} r={dot} />
+    <circle class={["up", { works: hasQuorum }]} cx={x} cy={y} r={dot} />
   {/if}
 {/each}
 

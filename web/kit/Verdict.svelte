@@ -13,7 +13,7 @@ let { mark, title, note }: Props = $props();
 
 <p class="verdict vstack gap-2 {mark ?? ''} pack-start" {@attach announcedOnChange}>
   <b class="hstack gap-8 text-lg">
-    {#if mark !== null}<span class="status-mark" class:failed={mark === "bad"} aria-hidden="true">
+    {#if mark !== null}<span class={["status-mark", { failed: mark === "bad" }]} aria-hidden="true">
         {mark === "good" ? "✓" : "!"}
       </span>{/if}{title}
   </b>

@@ -77,8 +77,8 @@ const verdict = $derived.by(() => {
 </script>
 
 {#snippet count(side: (typeof SIDES)[number])}
-  {@const wins = onsolved !== undefined && elects(change[side], sides[side])}
-  <div class="side {side}" class:wins>
+  {const wins = $derived(onsolved !== undefined && elects(change[side], sides[side]))}
+  <div class={["side", side, { wins }]}>
     <p class="head hstack stretch spread text-sm">
       <span>{text.sides[side]}</span>
       <b>
@@ -88,11 +88,11 @@ const verdict = $derived.by(() => {
       </b>
     </p>
     {#each change[side] as list, at (at)}
-      {@const { count, needed } = countOn(list, sides[side])}
-      {@const isOld = change[side].length === 2 ? at === 0 : side === "earlier"}
+      {const { count, needed } = $derived(countOn(list, sides[side]))}
+      {const isOld = $derived(change[side].length === 2 ? at === 0 : side === "earlier")}
       <p class="list voters hstack wrap gap-2 size-sm mt-2">
         <span>{isOld ? text.lists.old : text.lists.next}</span>
-        {#each list as number (number)}<i class:here={sides[side].includes(number)}>{number}</i>{/each}
+        {#each list as number (number)}<i class={{ here: sides[side].includes(number) }}>{number}</i>{/each}
         {#if onsolved !== undefined}<span class="sub">{text.count(count, list.length, needed)}</span>{/if}
       </p>
     {/each}
@@ -104,7 +104,7 @@ const verdict = $derived.by(() => {
   <div class="members columns gap-4">
     <i class="wall"></i>
     {#each members as number (number)}
-      {@const side = later.includes(number) ? "later" : "earlier"}
+      {const side = $derived(later.includes(number) ? "later" : "earlier")}
       <button
         type="button"
         class={side}

@@ -91,6 +91,6 @@ const verdict = $derived.by(() => {
         </button>
       {/if}
     </p>
-    <p class="sub" class:not-on-phone={isInLesson}>{text.how}</p>
+    <p class={["sub", { "not-on-phone": isInLesson }]}>{text.how}</p>
   {/if}
 </div>

@@ -117,11 +117,8 @@ function press(event: KeyboardEvent, at: number): void {
         <!-- The point takes the keys. -->
         <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
         <div
-          class="bar"
-          class:clickable={onmove}
+          class={["bar", { clickable: onmove, open: bar.returnedAt === null, marked: marked.includes(bar) }]}
           onclick={(event) => moveToPointer(event, at)}
-          class:open={bar.returnedAt === null}
-          class:marked={marked.includes(bar)}
           style:top="{top(bar)}px"
           style:left={x(bar.invokedAt)}
           style:width={width(bar.invokedAt, bar.returnedAt ?? end)}>
@@ -140,9 +137,7 @@ function press(event: KeyboardEvent, at: number): void {
         {#each history.bars as bar, at (at)}
           <i class="drop" style:top="{top(bar) + 34}px" style:left={x(points[at]!)}></i>
           <span
-            class="point centered"
-            class:wrong={wrong.has(at)}
-            class:marked={marked.includes(bar)}
+            class={["point centered", { wrong: wrong.has(at), marked: marked.includes(bar) }]}
             style:top="{top(bar)}px"
             style:left={x(points[at]!)}
             role="slider"
@@ -163,8 +158,7 @@ function press(event: KeyboardEvent, at: number): void {
         {/each}
         {#each strip as { label, from, to }, at (at)}
           <span
-            class="value nowrap clips"
-            class:odd={at % 2 === 1}
+            class={["value nowrap clips", { odd: at % 2 === 1 }]}
             title={label}
             style:left={x(from)}
             style:width={width(from, to)}>

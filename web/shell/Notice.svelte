@@ -16,7 +16,7 @@ $effect(() => {
 </script>
 
 {#if page.notice}
-  <div class="notice float hstack gap-8" class:docked={isDocked} data-notice>
+  <div class={["notice float hstack gap-8", { docked: isDocked }]} data-notice>
     <span class="grow">{page.notice()}</span>
     {#if page.notice.reloadLabel}
       <button type="button" class="btn sm no-shrink" onclick={() => location.reload()}>

@@ -13,7 +13,7 @@ let { title, lede, reading = false, children }: Props = $props();
 </script>
 
 <div class="page-layout">
-  <main class="page-main" class:reading>
+  <main class={["page-main", { reading }]}>
     <h1 class="page-title">{title}</h1>
     <p class="lede">{lede}</p>
     {@render children()}

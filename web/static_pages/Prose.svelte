@@ -66,7 +66,7 @@ let { blocks, app, figure }: Props = $props();
         <div data-nosnippet>{@render prose(block.blocks)}</div>
       </details>
     {:else}
-      {@const { html, props } = figure(block.name, block.words)}
+      {const { html, props } = $derived(figure(block.name, block.words))}
       <div data-props={props}>{@html html}</div>
     {/if}
   {/each}

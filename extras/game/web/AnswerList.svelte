@@ -36,12 +36,12 @@ const answers = $derived(
 <h3>{text.answersTitle}</h3>
 <ol class="plain-list text-md">
   {#each answers as { question, yes, grade, cost, decision }, at (at)}
-    {@const words = text.wording(question)}
+    {const words = $derived(text.wording(question))}
     <li class="vstack gap-2 ruled" data-grade={grade}>
       <p class="sub">{words.title}</p>
       <p>
         <b>{yes ? words.yes : words.no}</b>
-        <span class="chip" class:dark={grade !== "right"}>{text.grades[grade]}</span>
+        <span class={["chip", { dark: grade !== "right" }]}>{text.grades[grade]}</span>
         {text.reason(question)}
       </p>
       {#if grade !== "right" || cost !== null}<p class="warn">{text.rules[decision]}</p>{/if}

@@ -15,7 +15,7 @@ let { scene, discRadius, isHarmed, letter = "" }: Props = $props();
 const shore = $derived([2.5 * discRadius, (isHarmed ? 0.36 : 0.07) * discRadius] as const);
 </script>
 
-<g class:violated={isHarmed}>
+<g class={{ violated: isHarmed }}>
   <SmallRing
     members={scene.members}
     x={0}

@@ -28,7 +28,7 @@ const isStopped = $derived(role === "stopped");
     {isStopped}
     isUnheard={term === null}
     inset={role === "leader" ? 1.5 : 0} />
-  <text class="disc-number" class:stopped={isStopped || term === null} text-anchor="middle" dy="0.35em">
+  <text class={["disc-number", { stopped: isStopped || term === null }]} text-anchor="middle" dy="0.35em">
     {term ?? "?"}
   </text>
   <RoleBadge {role} x={27} y={-27} scale={1.2} />

@@ -20,9 +20,9 @@ const page = getPage();
 
 <!-- A slow message appears for the last part of its way. -->
 {#each flights.filter(({ leftMs }) => leftMs <= DELAY_MS) as flight (flight.order)}
-  {@const { shape, reply } = markOf(flight.kind)}
-  {@const share = page.reducedMotion ? 0.5 : 1 - (flight.leftMs - aheadMs) / DELAY_MS}
-  {@const { x, y } = flightPoint(flight, share, discRadius)}
+  {const { shape, reply } = $derived(markOf(flight.kind))}
+  {const share = $derived(page.reducedMotion ? 0.5 : 1 - (flight.leftMs - aheadMs) / DELAY_MS)}
+  {const { x, y } = $derived(flightPoint(flight, share, discRadius))}
   <g transform="translate({x} {y}) scale({scale})" opacity={flight.isRoutine ? 0.45 : 1}>
     <MessageMark {shape} {reply} reject={flight.reject} />
   </g>

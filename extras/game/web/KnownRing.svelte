@@ -58,7 +58,7 @@ function noteOf({ other, last, silentMs }: (typeof others)[number]): string {
 
 <svg class="fills-cell" viewBox="-175 -157 350 299" role="img" aria-label={text.ring}>
   {#each others as { other, last, x, y } (other)}
-    <path class:unheard={last === undefined} d="M{centre.x} {centre.y}L{x} {y}" />
+    <path class={{ unheard: last === undefined }} d="M{centre.x} {centre.y}L{x} {y}" />
   {/each}
   <circle class="selected-halo" cx={centre.x} cy={centre.y} r={RADIUS + 8} />
   {#each others as each (each.other)}

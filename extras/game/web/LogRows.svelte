@@ -26,9 +26,9 @@ const indexes = $derived(visibleIndexes(rows, 4));
   <tbody>
     {#each rows as { seat, cells } (seat)}
       <tr data-log={seat}>
-        <th class="sub" scope="row" class:own={seat === own}>{seat === own ? text.you : seatName(seat)}</th>
+        <th class={["sub", { own: seat === own }]} scope="row">{seat === own ? text.you : seatName(seat)}</th>
         {#each indexes as index (index)}
-          {@const cell = cells[index - 1]}
+          {const cell = $derived(cells[index - 1])}
           <td>
             {#if cell === undefined}
               <span class="box none hstack muted">{index === 1 ? text.emptyLog : ""}</span>
@@ -38,8 +38,13 @@ const indexes = $derived(visibleIndexes(rows, 4));
               </span>
             {:else}
               <span
-                class="box t{cell.term % 6} {cell.safety} hstack"
-                class:lost={lost?.index === index && lost.write === cell.label}
+                class={[
+                  "box",
+                  `t${cell.term % 6}`,
+                  cell.safety,
+                  "hstack",
+                  { lost: lost?.index === index && lost.write === cell.label },
+                ]}
                 role="img"
                 aria-label={text.cell(index, cell.term, cell.label)}>
                 <b>{cell.term}</b>{#if cell.label}<span class="label">{cell.label}</span>{/if}

@@ -6,7 +6,7 @@ let { counted }: { readonly counted: readonly Seat[] } = $props();
 </script>
 
 <div aria-hidden="true">
-  {#each SEATS as seat (seat)}<span class="centered muted bold" class:counted={counted.includes(seat)}>
+  {#each SEATS as seat (seat)}<span class={["centered muted bold", { counted: counted.includes(seat) }]}>
       {seat}
     </span>{/each}
 </div>

@@ -33,7 +33,7 @@ async function copy(): Promise<void> {
   </div>
   <nav aria-label={text.roundList}>
     {#each ROUND_NAMES as round, at (round)}
-      {@const name = `${at + 1}. ${text.rounds[round].title}: ${text.states[states[at]!]}`}
+      {const name = $derived(`${at + 1}. ${text.rounds[round].title}: ${text.states[states[at]!]}`)}
       <a
         class={states[at]}
         href={hashOfRound(round)}

@@ -38,7 +38,7 @@ const lostEntry = $derived(harm?.kind === "lost" && chosen === lines.length - 1 
 </script>
 
 <div class="panel float">
-  <h2 tabindex="-1" class:violation-text={harm !== null} data-outcome={harm?.kind ?? "kept"}>
+  <h2 tabindex="-1" class={{ "violation-text": harm !== null }} data-outcome={harm?.kind ?? "kept"}>
     {text.outcome(harm)}
   </h2>
   {#if isSlower}<p>{text.slower}</p>{/if}
@@ -50,13 +50,12 @@ const lostEntry = $derived(harm?.kind === "lost" && chosen === lines.length - 1 
         <li>
           <button
             type="button"
-            class="row-button text-md"
-            class:violation-text={isViolation(at)}
+            class={["row-button text-md", { "violation-text": isViolation(at) }]}
             aria-pressed={at === chosen}
             data-line={kind}
             onclick={() => (chosen = at)}>
             <span class="number muted">{at + 1}</span>
-            <span class:bold={kind === "answer"}>
+            <span class={{ bold: kind === "answer" }}>
               {sentence}
               {#if kind === "answer"}<span class="chip dark">{text.story.yours}</span>{/if}
             </span>

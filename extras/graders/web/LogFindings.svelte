@@ -63,8 +63,8 @@ const verdict = $derived(
   {#if run.report !== undefined}
     <div class="said report mono warn text-code mt-6" data-report>
       {#each run.report.split("\n") as line, at (at)}
-        {@const columns = line.trim().split(/ {2,}/)}
-        <div class:row={columns.length > 4} style:padding-left="{line.search(/\S|$/) / 2}ch">
+        {const columns = $derived(line.trim().split(/ {2,}/))}
+        <div class={{ row: columns.length > 4 }} style:padding-left="{line.search(/\S|$/) / 2}ch">
           {line.trim()}
         </div>
       {/each}

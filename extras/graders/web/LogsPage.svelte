@@ -79,7 +79,7 @@ const markOf = ({
 
 <FileDrop bind:over onfile={(file) => opened.read(file)} />
 
-<div class="page page-layout" class:grows={run !== null} class:over>
+<div class={["page page-layout", { grows: run !== null, over }]}>
   <FilePicker bind:this={picker} onfile={(file) => opened.read(file)} />
   {#if shown.kind === "open" && run !== null}
     <main data-logs="open">
@@ -142,7 +142,7 @@ const markOf = ({
     <main class="start page-main" data-logs={shown.kind}>
       <h1 class="page-title">{text.title}</h1>
       <p class="lede">{text.lede}</p>
-      <div class="box drop-zone" class:over>
+      <div class={["box drop-zone", { over }]}>
         <button type="button" class="btn primary" onclick={() => picker?.open()}>{text.choose}</button>
         <span class="small-label">{text.drop}</span>
         <button

@@ -71,7 +71,7 @@ function help(show: () => void): void {
               data-machine={machine.name}
               data-state={machine.state}
               onclick={() => onshow(machine.name)}>
-              <i class:down={machine.state !== "runs"}></i><b class="text-md">{machine.name}</b><span
+              <i class={{ down: machine.state !== "runs" }}></i><b class="text-md">{machine.name}</b><span
                 class="mono">
                 {machine.address}
               </span><span class="sub">{text.states[machine.state](machine.service)}</span>

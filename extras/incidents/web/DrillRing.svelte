@@ -87,7 +87,7 @@ function readingOf({ view }: RingMember): RingReading | null {
       pad={PAD * layout.scale * 1.3}
       quorum={true} />{/if}
   {#each members as member, at (member.name)}
-    {@const role = page.text.roles[roles[at]!]}
+    {const role = $derived(page.text.roles[roles[at]!])}
     <g
       class="t{(member.term ?? 0) % 6}"
       role="img"

@@ -100,7 +100,7 @@ $effect(() => {
   <svg {width} height={HEIGHT} viewBox="0 0 {width} {HEIGHT}" aria-hidden="true" data-timeline>
     <HatchPattern id="lost" />
     {#if worstCommand}
-      {@const from = placeOn(axis, worstCommand.atMs)}
+      {const from = $derived(placeOn(axis, worstCommand.atMs))}
       <rect
         class="span"
         x={from}
@@ -145,16 +145,14 @@ $effect(() => {
     <text class="lane-label" y={NUMBERS + 4}>{text.result.commands}</text>
     {#each shown as { place }, at (place)}
       <path
-        class="moment"
-        class:strong={place === worst || place === chosen}
+        class={["moment", { strong: place === worst || place === chosen }]}
         d="M{moments[at]} {TOP}V{BOTTOM}L{places[at]} {NUMBERS - 10}" />
     {/each}
     {#each shown as { place }, at (place)}
       <!-- The list below has the same commands for the keyboard. -->
       <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
       <g
-        class="numbered clickable"
-        class:chosen={place === chosen}
+        class={["numbered clickable", { chosen: place === chosen }]}
         data-number={at + 1}
         onclick={() => onchoose(place)}>
         <circle cx={places[at]} cy={NUMBERS} r="10" /><text

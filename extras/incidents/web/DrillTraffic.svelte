@@ -72,7 +72,7 @@ const places = $derived(
 <section class="traffic can-shrink" aria-label={text.traffic.label} data-traffic>
   <div class="head hstack spread gap-12">
     <p class="text-xl bold" role="status">
-      {#if isSolved}<b>✓ {text.solved}</b>{" "}{/if}<span class:sub={isSolved}>{headline}</span>
+      {#if isSolved}<b>✓ {text.solved}</b>{" "}{/if}<span class={{ sub: isSolved }}>{headline}</span>
     </p>
     {#if !isSolved && traffic.calmSeconds > 0}<label class="small-label hstack gap-8 no-shrink">
         <progress max={CALM_SECONDS} value={traffic.calmSeconds}></progress>

@@ -38,10 +38,9 @@ let picker: FilePicker | undefined = $state();
   {#if isUnknown}<p class="warn mt-16" role="alert">{text.unknown}</p>{/if}
   <ol class="plain-list mt-20">
     {#each cases as { slug, text: words }, at (slug)}
-      {@const record = records.get(slug)}
+      {const record = $derived(records.get(slug))}
       <li
-        class="catalog-row"
-        class:here={slug === first}
+        class={["catalog-row", { here: slug === first }]}
         data-incident={slug}
         data-solved={record !== undefined}>
         <span class="n">{at + 1}</span>
@@ -53,8 +52,7 @@ let picker: FilePicker | undefined = $state();
           {#if record}✓ {text.record(record.ms, record.commands)}{#if record.solution}, {text.withSolution}{/if}{/if}
         </span>
         {#if slug === first || isBegun(slug)}<span
-            class="btn"
-            class:primary={slug === first}
+            class={["btn", { primary: slug === first }]}
             aria-hidden="true">
             {isBegun(slug) ? text.goOn : text.begin}
           </span>{/if}

@@ -83,7 +83,7 @@ function press(event: KeyboardEvent): void {
       onkeydown={press}
       {@attach takesFocus}></textarea>
   {:else}
-    {@const runsEtcd = machine.service === null || machine.service === "etcd"}
+    {const runsEtcd = $derived(machine.service === null || machine.service === "etcd")}
     <header class="toolbar">
       <h2 class="text-sm break-anywhere can-shrink grow" id="machine-files">
         {runsEtcd ? text.flagsOf(machine.name) : text.fileOn(nameOf(machine.unitPath), machine.name)}
@@ -109,7 +109,7 @@ function press(event: KeyboardEvent): void {
           {text.noFlags}
         </p>{:else}<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
         <div class="flags text-code" role="group" aria-labelledby="machine-files" tabindex="0">
-          {#each machine.startLines as line, at (at)}<p class:flag={line.startsWith("-")}>
+          {#each machine.startLines as line, at (at)}<p class={{ flag: line.startsWith("-") }}>
               <CommandText text={line} />
             </p>{/each}
         </div>{/if}

@@ -43,9 +43,9 @@ function resultOf({ output, endedAtMs }: ReportedCommand): string {
   <h2 class="mb-6" id="commands">{text.result.commandCount(shown.length)}</h2>
   <ol class="plain-list">
     {#each shown as command, at (command.place)}
-      {@const harm = damageBy(command.place)}
-      {@const isOpen = command.place === chosen || harm !== null}
-      <li class="ruled" class:bad={harm !== null} data-command={at + 1} data-harm={harm !== null}>
+      {const harm = $derived(damageBy(command.place))}
+      {const isOpen = $derived(command.place === chosen || harm !== null)}
+      <li class={["ruled", { bad: harm !== null }]} data-command={at + 1} data-harm={harm !== null}>
         <button
           type="button"
           class="row row-button columns middle"
@@ -53,7 +53,7 @@ function resultOf({ output, endedAtMs }: ReportedCommand): string {
           onclick={() => onchoose(command.place)}>
           <span class="n status-mark">{at + 1}</span><span class="time muted">
             {timeOfDay(report.clockMs + command.atMs)}
-          </span><code class="code-line" class:strong={isOpen}>
+          </span><code class={["code-line", { strong: isOpen }]}>
             <span class="on muted">{command.machine}$</span>
             {command.line}
           </code><span class="said sub break-anywhere">{resultOf(command)}</span>
@@ -66,8 +66,7 @@ function resultOf({ output, endedAtMs }: ReportedCommand): string {
               {#if harm}<p><b>{text.result.worse}</b> {text.result.because(harm.lost)}</p>{/if}
               {#if ongoback}<button
                   type="button"
-                  class="btn"
-                  class:primary={command.place === worst}
+                  class={["btn", { primary: command.place === worst }]}
                   onclick={() => ongoback(command.place)}>
                   <Icon name="back" size={14} />{text.result.goBack}
                 </button>{/if}

@@ -73,8 +73,7 @@ $effect(() => heading?.focus({ preventScroll: true }));
       </button>
       {#if incidentCase}<button type="button" class="btn" onclick={onagain}>{text.result.again}</button>{/if}
       <a
-        class="btn"
-        class:primary={worst === null && measuring === null}
+        class={["btn", { primary: worst === null && measuring === null }]}
         href={hashOf("incidents", undefined, next ? [next.slug] : [])}>
         {next ? text.result.next : text.result.all}
       </a>

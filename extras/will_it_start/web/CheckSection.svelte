@@ -105,7 +105,7 @@ function open(example: string): void {
           <CodeText text={check.outcome === "forms" ? text.verdict.despiteLog : verdictOf(check, text)} />
         </p>
       {:else}
-        <h2 class="break-anywhere" class:muted={isEmpty}>
+        <h2 class={["break-anywhere", { muted: isEmpty }]}>
           <CodeText text={isEmpty ? text.empty : verdictOf(check, text)} />
         </h2>
       {/if}

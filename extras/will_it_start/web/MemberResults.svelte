@@ -21,7 +21,7 @@ const lineAt = $derived(lineFinder(pasted.text));
 
 <ul aria-label={text.members}>
   {#each check.members as member, index (index)}
-    {@const result = resultOf(member, check, text)}
+    {const result = $derived(resultOf(member, check, text))}
     <li data-member-result={result.kind}>
       <span aria-hidden="true">{MARKS[result.kind]}</span>
       <button type="button" class="bold break-anywhere" onclick={() => ongo(lineAt(member.launch.span.from))}>

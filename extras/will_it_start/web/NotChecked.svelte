@@ -19,7 +19,10 @@ const skippedLines = $derived(linesAt(pasted.text, check.skipped));
 </script>
 
 {#if ignoredLines.length > 0}
-  {@const names = [...ignoredNames.slice(0, NAMES_MAX), ...(ignoredNames.length > NAMES_MAX ? ["…"] : [])]}
+  {const names = $derived([
+    ...ignoredNames.slice(0, NAMES_MAX),
+    ...(ignoredNames.length > NAMES_MAX ? ["…"] : []),
+  ])}
   <p class="sub break-anywhere">
     <CodeText text={text.ignored(names.join(", "), lineRanges(ignoredLines), ignoredLines.length)} />
   </p>

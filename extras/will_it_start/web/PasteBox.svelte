@@ -83,17 +83,20 @@ function oninput(): void {
 
 <div class="scroller" bind:this={scroller}>
   <div
-    class="layers mono text-code relative"
-    class:wide={isLong && rows.length > 0}
+    class={["layers mono text-code relative", { wide: isLong && rows.length > 0 }]}
     style:--longest-line="{Math.min(longestLine, LIMITS.line)}ch">
     <div aria-hidden="true" translate="no">
       {#each rows as row (row.line)}
         <div
-          class="line relative"
-          class:marked={marked.includes(row.line)}
-          class:read={row.band !== undefined}
-          class:shared={row.band?.members.length === 0}
-          class:first={row.band?.firstLine === row.line}
+          class={[
+            "line relative",
+            {
+              marked: marked.includes(row.line),
+              read: row.band !== undefined,
+              shared: row.band?.members.length === 0,
+              first: row.band?.firstLine === row.line,
+            },
+          ]}
           data-line={row.line}>
           {#if row.band?.firstLine === row.line}<b class="label" data-band>{row.band.label}</b>
           {:else if row === firstUnread}<b class="label">{unreadLabel}</b>{/if}<span>{copyOf(row.text)}</span>
@@ -106,8 +109,7 @@ function oninput(): void {
       bind:this={box}
       {value}
       {placeholder}
-      class:has-copy={rows.length > 0}
-      class:unwrapped={isLong || isPastingLong}
+      class={{ "has-copy": rows.length > 0, unwrapped: isLong || isPastingLong }}
       spellcheck="false"
       autocomplete="off"
       autocapitalize="off"

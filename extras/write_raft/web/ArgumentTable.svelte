@@ -18,7 +18,7 @@ let { language, known, values, label, long = false }: Props = $props();
 const typed = $derived(new Map(known.map((argument) => [argument.name, argument])));
 </script>
 
-<dl class="vstack" class:long aria-label={label}>
+<dl class={["vstack", { long }]} aria-label={label}>
   {#each values as [name, value] (name)}
     <div class="named-row">
       <dt class="vstack pack-start can-shrink">

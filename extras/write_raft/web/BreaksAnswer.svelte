@@ -71,7 +71,7 @@ const values = $derived(new Map(call?.arguments.map(({ name, value }) => [name, 
     <h3 class="text-sm mt-6">{text.follows}</h3>
     <ol class="plain-list">
       {#each follows as { atMs, message }, at (at)}
-        <li class:last={at === follows.length - 1}>
+        <li class={{ last: at === follows.length - 1 }}>
           <button type="button" class="row-button" onclick={() => onseek(atMs)}>
             <span class="mono no-shrink muted">{(atMs / 1000).toFixed(3)} s</span> <span>{message}</span>
           </button>

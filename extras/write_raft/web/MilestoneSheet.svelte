@@ -25,7 +25,7 @@ const MARKS = { failed: "!", held: "✓", new: "" };
 
 <div class="sheet vstack gap-16">
   {#each MILESTONES as row (row.number)}
-    <section class:sub={row.number > milestone} aria-labelledby="milestone-{row.number}">
+    <section class={{ sub: row.number > milestone }} aria-labelledby="milestone-{row.number}">
       <h2 class="hstack stretch spread gap-12 text-md" id="milestone-{row.number}">
         {row.number}. {words.milestones[row.number][language].title}
         <span class="count size-sm not-bold nowrap muted">
@@ -34,7 +34,7 @@ const MARKS = { failed: "!", held: "✓", new: "" };
       </h2>
       <ul class="plain-list mt-4">
         {#each row.tests as { key } (key)}
-          {@const state = failed === key ? "failed" : held.has(key) ? "held" : "new"}
+          {const state = $derived(failed === key ? "failed" : held.has(key) ? "held" : "new")}
           <li class="columns baseline ruled" data-test={key} data-state={state}>
             <span class="mark text-center" aria-hidden="true">
               {MARKS[state]}

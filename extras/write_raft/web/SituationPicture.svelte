@@ -30,7 +30,7 @@ const hue = (term: number | null) => (term === null ? "termless" : `t${term % 6}
   data-situation={exercise.decision}>
   {#each marks as mark, at (at)}
     {#if mark.kind === "member"}
-      {@const { x, y, r, role, term } = mark}
+      {const { x, y, r, role, term } = $derived(mark)}
       <g class={hue(term)} transform="translate({x} {y})">
         {#if role === "client"}<rect
             class="message hollow"
@@ -48,9 +48,11 @@ const hue = (term: number | null) => (term === null ? "termless" : `t${term % 6}
           </g>{/if}
       </g>
     {:else if mark.kind === "message"}
-      {@const [from, middle, to] = [0, 0.5, 1].map((share) => flightPose(mark.from, mark.to, share, ENDS))}
-      {@const angle = (Math.atan2(to!.alongY, to!.alongX) * 180) / Math.PI}
-      <g class:would={mark.would}>
+      {const [from, middle, to] = $derived(
+        [0, 0.5, 1].map((share) => flightPose(mark.from, mark.to, share, ENDS)),
+      )}
+      {const angle = $derived((Math.atan2(to!.alongY, to!.alongX) * 180) / Math.PI)}
+      <g class={{ would: mark.would }}>
         <path class="way" d="M{from!.x} {from!.y}L{to!.x} {to!.y}" />
         <path class="arrow" d="M-6 -4L0 0L-6 4" transform="translate({to!.x} {to!.y}) rotate({angle})" />
         <g transform="translate({middle!.x} {middle!.y})">
@@ -73,7 +75,7 @@ const hue = (term: number | null) => (term === null ? "termless" : `t${term % 6}
         {mark.name}
       </text>
     {:else if mark.kind === "call"}
-      {@const width = called.length * LETTER + 16}
+      {const width = $derived(called.length * LETTER + 16)}
       <g class="call" transform="translate({inside(mark.x, width)} {mark.y})">
         <rect class="accent-fill" x={-width / 2} y="-11" {width} height="22" rx="11" /><text
           class="mono chart-label text-middle"

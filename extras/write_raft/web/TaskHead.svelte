@@ -26,8 +26,7 @@ let { place, steps, at, words, playHref = null, text }: Props = $props();
   <span>{place}</span>
   <nav class="steps step-dots" aria-label={text.steps}>
     {#each steps as { href, title, isDone }, place (href)}<a
-        class:done={isDone}
-        class:now={place === at}
+        class={{ done: isDone, now: place === at }}
         {href}
         aria-current={place === at ? "page" : undefined}
         aria-label={title}

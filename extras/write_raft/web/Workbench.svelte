@@ -197,7 +197,7 @@ function press(event: KeyboardEvent): void {
 
 {#snippet stage()}{#if watched}<RunSide {text} />{/if}{/snippet}
 
-<main class="region relative" class:wide>
+<main class={["region relative", { wide }]}>
   <section class="draft region" aria-labelledby="task">
     <div class="body overflows">
       {@render head()}
@@ -209,7 +209,7 @@ function press(event: KeyboardEvent): void {
         <!-- A student corrects the code beside its failure, so only a pass goes with the first edit. -->
         {#if isEdited}<p class="sub mb-8" data-edited>{text.edited}</p>{/if}
         {#if trial.verdict?.kind === "breaks"}
-          {@const found = trial.verdict}
+          {const found = $derived(trial.verdict)}
           <BreaksAnswer
             answer={found}
             explained={explain?.(found) ?? null}
@@ -250,7 +250,7 @@ function press(event: KeyboardEvent): void {
   </section>
   <section class="side region headed relative" aria-label={text.side}>
     {#if watched && !page.narrow}
-      <div class="seg" class:over={side === "run"} role="group" aria-label={text.side}>
+      <div class={["seg", { over: side === "run" }]} role="group" aria-label={text.side}>
         <button type="button" aria-pressed={side === "run"} onclick={() => (side = "run")}>
           {text.sideRun}
         </button>

@@ -46,9 +46,9 @@ function statusOf(state: string): string {
         <p class="sub">{text.rulesNote}</p>
         <ol class="plain-list mt-8">
           {#each exercises as exercise (exercise.key)}
-            {@const state = savedCode.stateOf(exercise.key)}
-            {@const here = exercise === current}
-            <li class="catalog-row" class:here data-exercise={exercise.key} data-state={state}>
+            {const state = $derived(savedCode.stateOf(exercise.key))}
+            {const here = $derived(exercise === current)}
+            <li class={["catalog-row", { here }]} data-exercise={exercise.key} data-state={state}>
               <span class="n">{exercise.number}</span>
               <Sign marks={EXERCISE_SIGNS[exercise.decision]} />
               <a class="cover-link" href={writeHash(exercise.key)}>{exercise.texts[language].title}</a>
@@ -68,7 +68,7 @@ function statusOf(state: string): string {
         <p class="sub">{text.wholeNote}</p>
         <ol class="plain-list mt-8">
           {#each MILESTONES as { number, tests } (number)}
-            {@const count = tests.filter(({ key }) => held.has(key)).length}
+            {const count = $derived(tests.filter(({ key }) => held.has(key)).length)}
             <li
               class="catalog-row"
               data-milestone={number}

@@ -16,8 +16,7 @@ let { completion, chosen, left, label, isBelow = false, onpick }: Props = $props
 </script>
 
 <div
-  class="float overflows"
-  class:below={isBelow}
+  class={["float overflows", { below: isBelow }]}
   id="terminal-completion"
   role="listbox"
   aria-label={label}

@@ -13,9 +13,8 @@ let { choices, chosen, label, onpick }: Props = $props();
 <div class="picker hstack wrap gap-4" role="group" aria-label={label}>
   {#each choices as { name, isDown } (name)}
     <button
-      class="size-xs"
+      class={["size-xs", { down: isDown }]}
       type="button"
-      class:down={isDown}
       aria-pressed={name === chosen}
       onclick={() => onpick(name)}>
       {name}

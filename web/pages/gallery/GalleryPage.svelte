@@ -32,7 +32,7 @@ const keys = BROKEN_RULES.map(({ key }) => key);
       {text.seenOf(guesses.seenAmong(keys), keys.length)}
     </span>
   </TopBarContent>
-  <main class="page-main" class:chosen={rule !== null}>
+  <main class={["page-main", { chosen: rule !== null }]}>
     <header>
       <h1 class="page-title">{text.title}</h1>
       <p class="lede">

@@ -67,7 +67,7 @@ function run(): void {
   <fieldset class="mt-6" disabled={guess !== null}>
     <legend class="choice-legend">{words.ask}</legend>
     {#each words.options as option, at (at)}
-      <label class="choice" class:chosen={chosen === at} class:right={guess !== null && facts.right === at}>
+      <label class={["choice", { chosen: chosen === at, right: guess !== null && facts.right === at }]}>
         <input
           type="radio"
           name="guess"

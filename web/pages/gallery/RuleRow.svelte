@@ -22,7 +22,7 @@ const seed = $derived(
 );
 </script>
 
-<li class="catalog-row" class:here={open} data-rule={rule.key} data-seen={seen}>
+<li class={["catalog-row", { here: open }]} data-rule={rule.key} data-seen={seen}>
   <span class="n size-xs muted">{rule.number}</span>
   <Sign marks={GLYPHS[rule.key]} width={52} height={32} />
   <span class="words vstack">

@@ -17,8 +17,8 @@ const { step, goal, reachedCount, hasStrayed } = $derived(lessonSession.view);
 </script>
 
 {#if step && goal && (lessonSession.playing || !lessonSession.awaitsHint)}
-  {@const { goals, hint } = step.texts[page.language]}
-  {@const targetPage = pageToVisit(goal)}
+  {const { goals, hint } = $derived(step.texts[page.language])}
+  {const targetPage = $derived(pageToVisit(goal))}
   <div class="goal vstack gap-4 text-center">
     {#if lessonSession.playing}
       <button
@@ -40,8 +40,7 @@ const { step, goal, reachedCount, hasStrayed } = $derived(lessonSession.view);
     {:else}
       <button
         type="button"
-        class="btn big"
-        class:primary={hint.length === 0}
+        class={["btn big", { primary: hint.length === 0 }]}
         data-once
         data-goal={goal.id}
         onclick={() => page.act(lessonSession.press())}

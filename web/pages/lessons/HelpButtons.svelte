@@ -35,8 +35,7 @@ function undo(): void {
 <div class="hstack wrap">
   <button
     type="button"
-    class="minor"
-    class:bold={isStuck}
+    class={["minor", { bold: isStuck }]}
     data-act="undo"
     aria-disabled={!canUndo}
     onclick={undo}
@@ -45,8 +44,7 @@ function undo(): void {
   </button>
   <button
     type="button"
-    class="minor"
-    class:bold={isStuck}
+    class={["minor", { bold: isStuck }]}
     data-act="reset"
     aria-disabled={!canReset}
     onclick={onreset}>

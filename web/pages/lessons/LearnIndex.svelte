@@ -51,7 +51,7 @@ const save = () => saveFile("flotilla-progress.json", "application/json", progre
     <LessonList lessons={path} {current} {progress} {text} />
     <h2 class="text-xl mt-24 mb-8">{text.beyond}</h2>
     {#each parts as part (part)}
-      {@const lessons = others.filter((lesson) => lesson.part === part)}
+      {const lessons = $derived(others.filter((lesson) => lesson.part === part))}
       <details class="ruled" open={unknown || lessons.some((lesson) => lesson === current)}>
         <summary class="size-md">
           {text.parts[part]}<span class="sub size-sm">{text.progress(doneIn(lessons), lessons.length)}</span>

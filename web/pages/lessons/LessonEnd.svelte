@@ -34,7 +34,7 @@ const recalled = $derived(
 <h1 class="column-title" tabindex="-1" {@attach takesFocus}>{answer || text.finished}</h1>
 <ul class="plain-list mt-12 {page.phone ? 'text-md' : 'text-lg'}" aria-label={text.finished} data-takeaways>
   {#each lesson.steps as step (step.id)}
-    {@const { title, takeaway } = step.texts[language]}
+    {const { title, takeaway } = $derived(step.texts[language])}
     <li class="ruled-row hstack baseline gap-12">
       {#if played.includes(step)}<span aria-hidden="true">✓</span>{takeaway}
       {:else}<span class="muted" aria-hidden="true">○</span><a class="sub" href={lessonHash(lesson, step.id)}>

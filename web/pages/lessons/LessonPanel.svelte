@@ -75,8 +75,7 @@ function onkeydown(event: KeyboardEvent): void {
 <svelte:window {onkeydown} />
 
 <section
-  class="lesson flex-column can-shrink on-panel"
-  class:docked={isDocked}
+  class={["lesson flex-column can-shrink on-panel", { docked: isDocked }]}
   {@attach showsTitle}
   aria-label={title}
   data-lesson={lesson.slug}

@@ -26,8 +26,7 @@ const stepsDone = $derived(
 </script>
 
 <li
-  class="catalog-row"
-  class:here
+  class={["catalog-row", { here }]}
   data-lesson-row={place === null ? undefined : lesson.slug}
   data-state={standing}>
   {#if place !== null}<span class="n no-shrink">{place}</span>{/if}

@@ -84,10 +84,8 @@ function showsPicture(main: HTMLElement): void {
 {:else if hasMoreControls}<TopBarContent><AllControls /></TopBarContent>{/if}
 <div class="page-layout">
   <main
-    class={view.phase}
-    class:flows
+    class={[view.phase, { flows, alone: !hasFigure || table === "nothing" }]}
     {@attach showsPicture}
-    class:alone={!hasFigure || table === "nothing"}
     data-table={table}>
     <LessonPanel {lessonSession} {text} />
     {#if hasFigure}
@@ -101,7 +99,7 @@ function showsPicture(main: HTMLElement): void {
                 {#if hasProxy}<ProxyPicture crowd={lessonSession.figures.crowd} words={text.crowd} />{/if}
                 <WhatIfCard />
                 {#if view.phase === "revealed" && !step!.showsServers}
-                  <details class="mt-8" class:crowded={hasLowerLayers} bind:open={showsAccount}>
+                  <details class={["mt-8", { crowded: hasLowerLayers }]} bind:open={showsAccount}>
                     <summary class="accent-text size-md">{page.text.watch.account}</summary>
                     {#if showsAccount}<div class="happened flex-column"><WhatHappened /></div>{/if}
                   </details>
@@ -112,7 +110,7 @@ function showsPicture(main: HTMLElement): void {
                 </Lazy>
               {:else if table === "moves"}<MovesPicture {lessonSession} {step} {text} />
               {:else if table === "board"}<BoardTable {lessonSession} />
-              {:else}{@const Table = TABLES[table]}<Table {lessonSession} {text} />{/if}
+              {:else}{const Table = $derived(TABLES[table])}<Table {lessonSession} {text} />{/if}
             </div>
           {/if}
           {#if !pointsAtMembers && view.goal}<div class="mt-12"><GoalButton {lessonSession} {text} /></div>

@@ -31,7 +31,7 @@ const design = $derived(designOf(lesson)!);
 <h1 class="column-title" tabindex="-1" {@attach takesFocus}>{text.pathFinished}</h1>
 <ul class="plain-list mt-8 {page.phone ? 'text-sm' : 'text-md'}" data-takeaways>
   {#each path as earlier (earlier.slug)}
-    {@const { question, answer } = earlier.texts[page.language]}
+    {const { question, answer } = $derived(earlier.texts[page.language])}
     <li class="ruled-row">
       <a class="quiet-link sub" href={lessonHash(earlier)}>{question}</a>
       <p class="bold">{answer}</p>

@@ -30,11 +30,11 @@ const row = $derived(
   aria-label={row.label}
   data-crowd={crowd.direct}
   data-proxy={proxy === null ? "none" : proxy.isAlive ? proxy.member : "killed"}>
-  {#each DOTS as { x, y }, dot (dot)}<circle class:none={row.count === 0} cx={x} cy={y} r="3.4" />{/each}
+  {#each DOTS as { x, y }, dot (dot)}<circle class={{ none: row.count === 0 }} cx={x} cy={y} r="3.4" />{/each}
   {#if row.id === "direct"}
     {#if row.count > 0}{#each [10, 17, 24, 31, 38, 45, 52] as y (y)}<path d="M56 {y}L318 31" />{/each}{/if}
   {:else if proxy}
-    <g class:gone={!proxy.isAlive}>
+    <g class={{ gone: !proxy.isAlive }}>
       {#if proxy.isAlive}{#each [10, 17, 24, 31, 38, 45, 52] as y (y)}<path d="M56 {y}L150 31" />{/each}<path
           class="one"
           d="M230 31H318" />{/if}

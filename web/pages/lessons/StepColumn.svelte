@@ -111,11 +111,10 @@ const isCrowded = $derived(
 </script>
 
 <div
-  class="room hstack stretch clips"
-  class:reads={open}
-  class:unfolded={isUnfolded}
-  class:free={step.moves !== null}
-  class:asks={predictions.length > 0}>
+  class={[
+    "room hstack stretch clips",
+    { reads: open, unfolded: isUnfolded, free: step.moves !== null, asks: predictions.length > 0 },
+  ]}>
   <div class="flex-column grow can-shrink">
     <h1 class="balanced" tabindex="-1" {@attach isTitleFocused && takesFocus}>
       {phase === "revealed" ? words.takeaway : words.title}
@@ -134,7 +133,7 @@ const isCrowded = $derived(
     {#if explain.shown}<ExplainedWord term={explain.shown} {text} />{/if}
   </div>
 </div>
-<form class="vstack gap-12 no-shrink {phase}" class:free={step.moves !== null} onsubmit={submit}>
+<form class={["vstack gap-12 no-shrink", phase, { free: step.moves !== null }]} onsubmit={submit}>
   {#each isUnfolded ? [] : open ? [open] : predictions as prediction (prediction.id)}
     <Question
       {prediction}

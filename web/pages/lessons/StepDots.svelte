@@ -21,8 +21,7 @@ const page = getPage();
   <nav class="hstack no-shrink" aria-label={text.steps}>
     {#each lesson.steps as { id, texts }, at (id)}
       <a
-        class="centered"
-        class:reached={at <= current}
+        class={["centered", { reached: at <= current }]}
         href={lessonHash(lesson, id)}
         aria-current={at === current ? "step" : undefined}
         aria-label={page.text.about(text.stepOf(at + 1, lesson.steps.length), texts[page.language].title)}

@@ -78,13 +78,13 @@ const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(
     {/if}
     {#if guide}<p class="mb-8"><a href={guide}>{text.guide}</a></p>{/if}
     {#each step.predictions.filter(({ options }) => options.length > 0) as { id, kind, options, right } (id)}
-      {@const asked = words.predictions[id]!}
+      {const asked = $derived(words.predictions[id]!)}
       <h2 class="text-md ink-text mt-16">
         <InlineText text={asked.ask} plain />
       </h2>
       <dl class="text-md mb-12">
         {#each kind === "order" ? right : options as option, at (option)}
-          {@const tick = right.includes(option) ? "✓" : "✕"}
+          {const tick = $derived(right.includes(option) ? "✓" : "✕")}
           <dt class="ink-text mt-6">
             {kind === "order" ? `${at + 1}.` : tick}
             <InlineText text={asked.options[option]!} plain />
@@ -96,18 +96,18 @@ const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(
     {#if rigged}<p class="text-sm muted mb-4">{text.rigged(rigged)}</p>{/if}
   {/if}
   {#if isBackgroundOpen}{@render background()}{/if}
-  <div class:not-on-phone={!isUnfolded}>
+  <div class={{ "not-on-phone": !isUnfolded }}>
     <Evidence evidence={evidenceForStep(lesson.slug, step.id)} {language} />
   </div>
 {:else if view.phase === "running" && (view.reachedCount > 0 || (step.predictions.length > 0 && lessonSession.canShow))}
-  <p class="ink-text" class:mb-8={now} data-narration>
+  <p class={["ink-text", { "mb-8": now }]} data-narration>
     {#if started}<b class="action" {@attach announced}>{started}</b>{/if}
     {now}
   </p>
   <Spoken text={now} topic="comment" />
   <!-- The label keeps the story from contradicting a picture that has moved on. -->
   {#if now && words.before.length > 0}<p class="small-label">{text.premise}</p>{/if}
-  <div class:text-md={now} data-premise><Blocks blocks={words.before} /></div>
+  <div class={{ "text-md": now }} data-premise><Blocks blocks={words.before} /></div>
   {#if command}<p class="code-line" data-command>$ {command}</p>{/if}
   {#if isBackgroundOpen}{@render background()}{/if}
 {:else}

@@ -26,7 +26,7 @@ const { earlier, goals } = $derived(step.texts[page.language]);
   aria-label={text.timeline}>
   {#each earlier as event, at (at)}<li><span>{event}</span></li>{/each}
   {#each step.goals.slice(0, view.reachedCount) as { id }, at (id)}
-    {@const outcome = view.outcomes[at]}
+    {const outcome = $derived(view.outcomes[at])}
     <li class="own">
       <span>{goals[id]}</span>
       {#if outcome}<b class="ink-text">{outcomeWords(outcome, text.outcome, step)[2]}</b>{/if}

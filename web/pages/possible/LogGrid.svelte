@@ -98,19 +98,25 @@ function press(event: KeyboardEvent): void {
           </span>
         {/each}
         {#each { length: columns }, at}
-          {@const term = log[at] || null}
-          {@const isHidden = drawing.picture.hidden?.includes(row) ?? false}
-          {@const chosen = drawing.row === row && Math.min(drawing.column, log.length) === at}
+          {const term = $derived(log[at] || null)}
+          {const isHidden = $derived(drawing.picture.hidden?.includes(row) ?? false)}
+          {const chosen = $derived(drawing.row === row && Math.min(drawing.column, log.length) === at)}
           <span role="gridcell">
             <button
               type="button"
-              class="cell {term === null ? '' : `t${term % 6}`} full-width"
-              class:later={term !== null && term > 6}
-              class:free={term === null}
-              class:next={term === null && at === log.length}
-              class:chosen
-              class:wrong={has(marked.wrong, row, at)}
-              class:same={has(marked.same, row, at)}
+              class={[
+                "cell",
+                term === null ? "" : `t${term % 6}`,
+                "full-width",
+                {
+                  later: term !== null && term > 6,
+                  free: term === null,
+                  next: term === null && at === log.length,
+                  chosen,
+                  wrong: has(marked.wrong, row, at),
+                  same: has(marked.same, row, at),
+                },
+              ]}
               data-chosen={chosen || undefined}
               data-cell="{row} {at}"
               tabindex={chosen ? 0 : -1}
@@ -128,8 +134,7 @@ function press(event: KeyboardEvent): void {
   <span class="sub">{text.term}</span>
   {#each { length: 9 }, at}<button
       type="button"
-      class="cell small t{(at + 1) % 6} full-width"
-      class:later={at >= 6}
+      class={["cell small", `t${(at + 1) % 6}`, "full-width", { later: at >= 6 }]}
       aria-label={text.write(at + 1)}
       onclick={() => drawing.write(at + 1)}>
       {at + 1}

@@ -53,8 +53,7 @@ const changed = $derived(
 {/snippet}
 
 <div
-  class="verdict section columns mt-16"
-  class:searching={drawing.isSearching}
+  class={["verdict section columns mt-16", { searching: drawing.isSearching }]}
   aria-busy={drawing.isSearching}
   {@attach announcedOnChange}
   data-verdict={drawing.isSearching ? undefined : verdict?.kind}>
@@ -80,7 +79,7 @@ const changed = $derived(
         </p>{/if}
     </div>
   {:else if verdict?.kind === "impossible"}
-    {@const { rule, facts, why } = words.explain(verdict.because, drawing.picture, nameOf)}
+    {const { rule, facts, why } = $derived(words.explain(verdict.because, drawing.picture, nameOf))}
     <div>
       <h2 class="hstack gap-8 text-xl">
         <svg class="sign" width="24" height="24" viewBox="-12 -12 24 24" aria-hidden="true">

@@ -24,10 +24,12 @@ const width = $derived(left + Math.max(1, ...logs.map((log) => log.length)) * (s
 <svg {width} height={logs.length * size + 4} aria-hidden="true">
   {#each logs as log, row (row)}
     {#if names}<text class="size-xs" x="0" y={row * size + size / 2 + 5}>{names[row]}</text>{/if}
-    {@const cells = log.map((term, at) => ({
-      term,
-      isMarked: changed.some(([member, entry]) => member === row && entry === at),
-    }))}
+    {const cells = $derived(
+      log.map((term, at) => ({
+        term,
+        isMarked: changed.some(([member, entry]) => member === row && entry === at),
+      })),
+    )}
     <LogStrip {cells} x={left} y={row * size + 2} width={size} height={size - 3} numbered={!plain} />
     {#if log.length === 0}<text class="size-xs" x={left + 6} y={row * size + size / 2 + 5}>
         {hidden.includes(row) ? "?" : "–"}

@@ -39,7 +39,7 @@ const now = $derived.by(() => {
   </header>
   <ol class="step-list scrolls">
     {#each acts as act, at (at)}
-      <li class:now={at === now} class:ahead={at > now} aria-current={at === now ? "step" : undefined}>
+      <li class={{ now: at === now, ahead: at > now }} aria-current={at === now ? "step" : undefined}>
         <span class="number step-number">{at + 1}</span><span>
           {words.step(act, picture.logs.length, (row) => `infra${row + 1}`)}
         </span>

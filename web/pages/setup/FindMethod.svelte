@@ -28,8 +28,7 @@ const keys = $derived(new Set(setup.plan.warnings.map(({ key }) => key)));
   <label class="sub" for={id}>{text[name]}</label>
   <input
     {id}
-    class="field"
-    class:wide={name === "discoveryUrl"}
+    class={["field", { wide: name === "discoveryUrl" }]}
     aria-invalid={keys.has(missing)}
     maxlength={FIELD_LENGTH_MAX}
     {placeholder}

@@ -14,9 +14,8 @@ const sizes = Array.from({ length: MACHINE_COUNT_MAX }, (_, i) => i + 1);
 <div class="sizes columns gap-6">
   {#each sizes as size (size)}
     <button
-      class="vstack relative on-panel"
+      class={["vstack relative on-panel", { even: size % 2 === 0 }]}
       type="button"
-      class:even={size % 2 === 0}
       aria-pressed={size === setup.form.machines.length}
       onclick={() => setup.resize(size)}>
       <span class="n size-lg bold">{size}</span><span class="visually-hidden">{text.sizeUnit(size)}</span>

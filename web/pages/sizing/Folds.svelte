@@ -36,8 +36,8 @@ const heads: Readonly<Record<Fold, { title: string; short: string; isBad?: boole
 
 <div class="folds on-panel mt-24 not-printed">
   {#each FOLDS as fold (fold)}
-    {@const { title, short, isBad } = heads[fold]}
-    {@const isOpen = sizing.unfolded.has(fold)}
+    {const { title, short, isBad } = $derived(heads[fold])}
+    {const isOpen = $derived(sizing.unfolded.has(fold))}
     <button
       type="button"
       class="hstack wrap full-width"
@@ -45,7 +45,7 @@ const heads: Readonly<Record<Fold, { title: string; short: string; isBad?: boole
       aria-expanded={isOpen}
       onclick={() => sizing.unfolded[isOpen ? "delete" : "add"](fold)}>
       <b class="hstack gap-8"><Icon name="down" />{title}</b>
-      <span class="sub" class:isBad>{short}</span>
+      <span class={["sub", { isBad }]}>{short}</span>
     </button>
     {#if isOpen}
       <div class="content">

@@ -114,7 +114,7 @@ function edit(part: Sizing["edited"]): void {
       <SheetBar {sheet} {text} />
       <Spoken text={sizing.refusal ? "" : text.answers.sentences(spoken)} onlyChanges />
       {#if sizing.refusal}<NoAnswer refusal={sizing.refusal} {text} />{/if}
-      <div class:withdrawn={sizing.refusal}>
+      <div class={{ withdrawn: sizing.refusal }}>
         {#if sizing.ignored.length > 0}
           <p class="warn break-anywhere mb-12" {@attach announced}>
             {text.editor.ignoredInLink(sizing.ignored)}

@@ -58,7 +58,7 @@ const left = $derived(Math.min(KEYS_PER_PAGE, view.total - view.keys.length));
         </thead>
         <tbody>
           {#each view.keys as key (key.hex)}
-            <tr class:chosen={view.chosen === key.hex}>
+            <tr class={{ chosen: view.chosen === key.hex }}>
               <td>
                 <button
                   type="button"
@@ -79,7 +79,7 @@ const left = $derived(Math.min(KEYS_PER_PAGE, view.total - view.keys.length));
               <td class="mono">{key.lease}</td>
             </tr>
             {#if view.chosen === key.hex && view.history !== null}
-              {@const { total, versions } = view.history}
+              {const { total, versions } = $derived(view.history)}
               <tr class="history">
                 <td colspan="5">
                   <h3 class="size-xs break-anywhere sub exact">{text.history(view.history.key.text)}</h3>

@@ -48,9 +48,12 @@ async function readOwn(): Promise<void> {
   <main class="page-main" data-snapshot={opened.kind}>
     <h1 class="page-title">{text.title}</h1>
     <p class="lede"><CodeText text={text.lede} /></p>
-    <div class="box drop-zone mt-16" class:over class:small={opened.kind === "open"}>
+    <div class={["box drop-zone mt-16", { over, small: opened.kind === "open" }]}>
       <FilePicker bind:this={picker} onfile={(file) => page.act(view.read(file))} />
-      <button type="button" class="btn" class:primary={opened.kind !== "open"} onclick={() => picker?.open()}>
+      <button
+        type="button"
+        class={["btn", { primary: opened.kind !== "open" }]}
+        onclick={() => picker?.open()}>
         {opened.kind === "open" ? text.another : text.choose}
       </button>
       <span class="small-label">{text.drop}</span>
@@ -77,7 +80,7 @@ async function readOwn(): Promise<void> {
           )} />
       </p>
     {:else if opened.kind === "error"}
-      {@const { file } = opened}
+      {const { file } = $derived(opened)}
       <p class="warn" role="alert">{text.notOpened(file.name, page.text.reason(opened.why))}</p>
       {#if opened.canSkipHash}<button
           type="button"

@@ -37,8 +37,7 @@ function stop(): void {
 {#snippet startOrStop()}
   <button
     type="button"
-    class="btn start"
-    class:primary={!isRunning}
+    class={["btn start", { primary: !isRunning }]}
     data-once
     onclick={isRunning ? stop : start}>
     {isRunning ? text.stop : timingText(page).start(CRASH_COUNT)}

@@ -78,12 +78,11 @@ function pressKey(event: KeyboardEvent): void {
 </script>
 
 <div
-  class="result relative"
-  class:selected={isSelected}
+  class={["result relative", { selected: isSelected }]}
   role="presentation"
   data-result={isComplete ? "complete" : "running"}
   onclick={selectRow}>
-  <div class="label" class:several={labels.length > 1}>
+  <div class={["label", { several: labels.length > 1 }]}>
     {#each labels as { name, value } (name)}<p><span>{name}</span> <b>{value}</b></p>{/each}
     {#if isComplete && figures.noLeaderCount < CRASH_COUNT}
       <p class="key"><i aria-hidden="true">○</i> <b>{figures.moreTermsCount}</b> {text.moreTermsKey}</p>
@@ -144,7 +143,7 @@ function pressKey(event: KeyboardEvent): void {
     {/if}
   </p>
   {#if chosen && hasCard}
-    <div class="card float nowrap" class:left={chosen.x > ruler.laterX / 2} style:--x="{chosen.x}px">
+    <div class={["card float nowrap", { left: chosen.x > ruler.laterX / 2 }]} style:--x="{chosen.x}px">
       <p>{chosenText}</p>
       <a class="hstack gap-6 bold" href={choice.playedHash}><Icon name="play" size={20} />{text.play}</a>
     </div>

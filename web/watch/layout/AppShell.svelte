@@ -45,7 +45,7 @@ const isFrozen = $derived(
     <span class="vr no-shrink"></span>{@render source.bar()}
   </TopBarContent>
 {:else}<ClusterBar hasSwitch={lesson === undefined} />{/if}
-<div class="app columns" class:drawer={hasDrawer} class:taught={lesson !== undefined}>
+<div class={["app columns", { drawer: hasDrawer, taught: lesson !== undefined }]}>
   <div class="under">
     <Boundary>
       <Banners />{#if isComparing}<UnsavedRun />{/if}

@@ -24,11 +24,10 @@ const KEYS: Readonly<Record<DrawerName, string>> = {
 
 <nav class="drawer-tabs hstack gap-4 bottom-bar nowrap scrolls-x" aria-label={text.label}>
   {#each DRAWERS as name (name)}
-    {@const open = panels.drawers.includes(name)}
+    {const open = $derived(panels.drawers.includes(name))}
     <button
       type="button"
-      class="hstack inline gap-8 sub"
-      class:open
+      class={["hstack inline gap-8 sub", { open }]}
       aria-expanded={open}
       data-drawer={name}
       onclick={() => panels.toggleDrawer(name)}>

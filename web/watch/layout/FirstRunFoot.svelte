@@ -13,7 +13,7 @@ const { EventTrack } = $derived(afterIntro.parts);
 const scale = $derived(display.frame.clock.scale);
 </script>
 
-<footer class="foot bottom-bar relative" class:isLow={isLowWindow()} aria-label={page.text.time.label}>
+<footer class={["foot bottom-bar relative", { isLow: isLowWindow() }]} aria-label={page.text.time.label}>
   <div class="track columns middle gap-8"><Transport hasSteps={false} /><EventTrack /></div>
   <div class="line hstack spread baseline gap-16">
     <SameCore />

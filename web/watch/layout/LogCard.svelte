@@ -14,19 +14,19 @@ const { card } = $derived(stageLock.overlay);
 {#if questions.asked && !page.phone}
   <Lazy load={() => import("../parts/what_if/AnswerCard.svelte")} onclose={() => questions.close()}>
     {#snippet children(AnswerCard)}
-      <div class="story" class:compact>
+      <div class={["story", { compact }]}>
         <AnswerCard />
       </div>
     {/snippet}
   </Lazy>
 {:else if card}
-  <div class="story" class:compact>
+  <div class={["story", { compact }]}>
     <card.component {...card.props} />
   </div>
 {:else if selection.followed}
   <Lazy load={() => import("../parts/log/EntryCard.svelte")} onclose={() => selection.follow(null)}>
     {#snippet children(EntryCard)}
-      <div class="story" class:compact>
+      <div class={["story", { compact }]}>
         <EntryCard entry={selection.followed!} />
       </div>
     {/snippet}

@@ -102,14 +102,18 @@ const primary = $derived.by(() => {
 
 <TopBarContent variant="none" />
 <div
-  class="phone columns clips on-panel"
-  class:strip={tab !== "stage"}
-  class:lesson={tab === "lesson"}
-  class:first
-  class:watching={isWatching}
-  class:timed={hasTiming}
-  class:crowded={isCrowded}
-  class:short={isShort}>
+  class={[
+    "phone columns clips on-panel",
+    {
+      strip: tab !== "stage",
+      lesson: tab === "lesson",
+      first,
+      watching: isWatching,
+      timed: hasTiming,
+      crowded: isCrowded,
+      short: isShort,
+    },
+  ]}>
   <header class="top-bar hstack gap-8">
     <h1 class="brand"><BrandMark />Flotilla</h1>
     <span class="grow"></span>
@@ -125,7 +129,7 @@ const primary = $derived.by(() => {
     <Boundary><Banners /></Boundary>
   </div>
   {#if hasChapters}<div class="chapter"><Boundary><ChapterBar /></Boundary></div>{/if}
-  {#if hasHeadline}<div class="state" class:sited={hasSites}>
+  {#if hasHeadline}<div class={["state", { sited: hasSites }]}>
       <Boundary><Headline /></Boundary>
     </div>{/if}
   <Later>
@@ -147,7 +151,7 @@ const primary = $derived.by(() => {
       {#snippet children(ViolationFreeze)}<ViolationFreeze />{/snippet}
     </Lazy>{/if}
   {#if isShort}<div class="corner"><OpenedRun isBrief /></div>{/if}
-  <main class="half scrolls ruled" class:say={tab === "stage"}>
+  <main class={["half scrolls ruled", { say: tab === "stage" }]}>
     {#if tab === "lesson"}
       <Boundary>{@render lesson?.()}</Boundary>
     {:else if isWatching}
@@ -241,8 +245,7 @@ const primary = $derived.by(() => {
   {#if hasTiming}<LazyTiming />{/if}
   <div class="foot"><UnsavedRun keepsRoom={hasTiming} /><Notice isDocked /></div>
   <footer
-    class="columns middle bottom-bar"
-    class:two-rows={isWatching && !isShort}
+    class={["columns middle bottom-bar", { "two-rows": isWatching && !isShort }]}
     aria-label={page.text.time.label}>
     <Transport large hasSteps={(isWatching || tab === "log") && !stories.current} />
     <Later>

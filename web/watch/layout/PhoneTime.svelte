@@ -19,11 +19,10 @@ const text = $derived(page.text.drawers);
 <div class="time columns headed">
   <div class="drawers hstack stretch gap-6 scrolls-x" role="group" aria-label={text.label}>
     {#each DRAWERS as name (name)}
-      {@const open = panels.drawers.includes(name)}
+      {const open = $derived(panels.drawers.includes(name))}
       <button
         type="button"
-        class="chip no-shrink"
-        class:dark={open}
+        class={["chip no-shrink", { dark: open }]}
         aria-expanded={open}
         data-drawer={name}
         onclick={() => panels.toggleOnlyDrawer(name)}>

@@ -26,7 +26,7 @@ const clock = (_node: HTMLElement) =>
   });
 </script>
 
-<footer class="time bottom-bar" class:brief={!allControls} aria-label={text.label}>
+<footer class={["time bottom-bar", { brief: !allControls }]} aria-label={text.label}>
   <div class="bar columns middle gap-20">
     <div class="left">
       <div class="controls hstack gap-8">
@@ -35,7 +35,7 @@ const clock = (_node: HTMLElement) =>
       {#if allControls}
         <div class="small-label line hstack gap-8" {@attach clock}>
           <div>
-            <p class="clock" class:short={isCrowded} data-now>
+            <p class={["clock", { short: isCrowded }]} data-now>
               {isCrowded ? text.seconds(seconds) : text.at(seconds, number)}
             </p>
           </div>

@@ -52,15 +52,19 @@ const form = $derived.by((): StageForm => {
 {/snippet}
 
 <div
-  class="centre region"
-  class:intro={isIntro}
-  class:stacked={form === "tablet"}
-  class:small={isLow || width < LARGE_HEADLINE_WIDTH_MIN}
-  class:flat={isFlat}
-  class:folded={isFolded}
-  class:low={isLow && !isFolded}
-  class:timed={hasTiming && !isTall}
-  class:sited={siteViewFor(display.topology) !== null}
+  class={[
+    "centre region",
+    {
+      intro: isIntro,
+      stacked: form === "tablet",
+      small: isLow || width < LARGE_HEADLINE_WIDTH_MIN,
+      flat: isFlat,
+      folded: isFolded,
+      low: isLow && !isFolded,
+      timed: hasTiming && !isTall,
+      sited: siteViewFor(display.topology) !== null,
+    },
+  ]}
   style:--log-height="{hasTiming && isTall
     ? TIMING_HEIGHT
     : Math.max(196, 90 + display.members.length * 23)}px"

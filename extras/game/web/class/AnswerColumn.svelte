@@ -24,12 +24,12 @@ let { answer, count, secondCount, followed, text, words }: Props = $props();
     {count === null ? answer : words.talk.said(count, answer)}
     {#if followed?.grade === "right"}<span class="right nowrap" data-right>✓ {words.talk.right}</span>{/if}
   </h2>
-  <div class="dots hstack wrap" class:many={(count ?? 0) > 40} aria-hidden="true">
+  <div class={["dots hstack wrap", { many: (count ?? 0) > 40 }]} aria-hidden="true">
     {#each { length: count ?? 0 }}<i></i>{/each}
   </div>
   {#if secondCount !== null}<p data-second={secondCount}><b>{words.talk.secondTime(secondCount)}</b></p>{/if}
   {#if followed}
-    {@const { game, cluster, grade } = followed}
+    {const { game, cluster, grade } = $derived(followed)}
     <div class="followed region middle">
       <svg class="fills-cell" viewBox="-142 -138 284 265" aria-hidden="true">
         <ClusterRing
@@ -39,7 +39,7 @@ let { answer, count, secondCount, followed, text, words }: Props = $props();
           letter={cluster === null ? "" : clusterLetter(cluster)} />
       </svg>
       <div>
-        <h3 class:harmed={game.harm !== null}>
+        <h3 class={{ harmed: game.harm !== null }}>
           {cluster === null
             ? words.talk.wouldFollow(game.harm)
             : words.talk.followed(followed.count, game.harm)}

@@ -52,8 +52,9 @@ function warnOfLeaving(event: BeforeUnloadEvent): void {
 <TopBarContent variant="none" />
 <div class="projector columns relative on-panel" data-link={link}>
   {#if link === "open" && projector && shown?.invitation}
-    {@const { board, invitation } = shown}
-    {@const { classroom } = projector}
+    {const board = $derived(shown.board)}
+    {const invitation = $derived(shown.invitation)}
+    {const { classroom } = $derived(projector)}
     {#if board.round === null}
       <Lobby {board} {invitation} {titleOf} {words} onstart={(round) => classroom.start(round)} />
     {:else if isDiscussing}

@@ -35,8 +35,7 @@ export function step(by: number): void {
         <li>
           <button
             type="button"
-            class="row-button"
-            class:bold={kind === "answer"}
+            class={["row-button", { bold: kind === "answer" }]}
             aria-pressed={at === chosen}
             data-line={kind}
             data-once

@@ -39,9 +39,10 @@ const status = $derived.by(() => {
     <ClusterRing {scene} discRadius={31} isHarmed={cluster.harm !== null} letter={cluster.letter} />
   </svg>
   <span
-    class="nowrap sub"
-    class:harmed={cluster.harm !== null && thinkingCount === 0}
-    class:thinking={thinkingCount > 0}>
+    class={[
+      "nowrap sub",
+      { harmed: cluster.harm !== null && thinkingCount === 0, thinking: thinkingCount > 0 },
+    ]}>
     {status}
   </span>
 </button>

@@ -74,7 +74,7 @@ const headline = $derived(
     </div>
     <JoinCode {invitation} {words} />
   </header>
-  <div class="hall columns" class:wide={large === null}>
+  <div class={["hall columns", { wide: large === null }]}>
     <div
       class="tiles vstack"
       style:grid-template="repeat({rows}, minmax(0, 1fr)) / repeat({columns}, minmax(0, 1fr))">

@@ -76,10 +76,10 @@ function press({ key }: KeyboardEvent): void {
 {#if showsStory && harmed}
   <ClusterStory bind:this={story} game={harmed.game} letter={harmedLetter ?? ""} {text} />
 {:else if topic}
-  {@const { question, tally } = topic}
-  {@const wording = text.wording(question)}
-  {@const rows = questionLogRows(question)}
-  {@const counted = countedIn(question)}
+  {const { question, tally } = $derived(topic)}
+  {const wording = $derived(text.wording(question))}
+  {const rows = $derived(questionLogRows(question))}
+  {const counted = $derived(countedIn(question))}
   <main class="columns" data-step={step}>
     <div>
       <p class="sub">{words.talk.had(tally && tally.yes + tally.no)}</p>
@@ -91,7 +91,7 @@ function press({ key }: KeyboardEvent): void {
       {#if counted}<Pips {counted} />{/if}
     </div>
     {#each ["yes", "no"] as const as answer, column (answer)}
-      {@const secondTally = step === "question" || second === "few" ? null : second}
+      {const secondTally = $derived(step === "question" || second === "few" ? null : second)}
       <AnswerColumn
         answer={wording[answer]}
         count={step === "question" ? null : (tally?.[answer] ?? null)}
@@ -149,8 +149,7 @@ function press({ key }: KeyboardEvent): void {
   <span class="grow"></span>
   <button
     type="button"
-    class="btn"
-    class:primary={!topic || step === "followed"}
+    class={["btn", { primary: !topic || step === "followed" }]}
     data-do="back"
     onclick={onback}>
     {words.talk.back}

@@ -16,9 +16,7 @@ let isFull = $state(false);
 
 <button
   type="button"
-  class="hstack no-shrink"
-  class:large={isLarge || isFull}
-  class:full={isFull}
+  class={["hstack no-shrink", { large: isLarge || isFull, full: isFull }]}
   title={words.qr}
   onclick={() => (isFull = !isFull)}>
   <span class="typed vstack">

@@ -32,7 +32,7 @@ function noteOf({ seat, role }: SceneMember): string {
 {#if showsLogs}
   <div class="vstack">
     <h2>{words.cluster(cluster.letter)}</h2>
-    <p class:harmed={cluster.harm !== null}>{text.outcome(cluster.harm)}</p>
+    <p class={{ harmed: cluster.harm !== null }}>{text.outcome(cluster.harm)}</p>
     <LogRows
       rows={scene.members.map(({ seat, log }) => ({ seat, cells: log }))}
       own={null}
@@ -48,7 +48,7 @@ function noteOf({ seat, role }: SceneMember): string {
     <Flights flights={scene.flights} discRadius={RADIUS} scale={0.9} />
     {#each cluster.asked as { seat, leftMs }, at (at)}
       {#if leftMs !== null}
-        {@const { x, y } = seatPosition(seat)}
+        {const { x, y } = $derived(seatPosition(seat))}
         <g transform="translate({x + (x < 0 ? -46 : 46)} {y + 4})">
           <circle class="track" r="13" />
           <circle

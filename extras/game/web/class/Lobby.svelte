@@ -41,7 +41,7 @@ function fillScreen(): void {
           <text class="extra-bold" font-size="96" text-anchor="middle" dy="0.35em">{letter}</text>
           {#each SEATS as seat (seat)}
             <circle
-              class:taken={taken.includes(seat)}
+              class={{ taken: taken.includes(seat) }}
               cx={seatPosition(seat).x}
               cy={seatPosition(seat).y}
               r="28" />

@@ -119,7 +119,7 @@ function ask(event: KeyboardEvent): void {
           </thead>
           <tbody>
             {#each page.rows as row (row.key)}
-              <tr class:on={row.key === keys.selected} data-key={shownKey(row.key)}>
+              <tr class={{ on: row.key === keys.selected }} data-key={shownKey(row.key)}>
                 <td class="mono truncate ruled">
                   <button
                     type="button"
@@ -155,7 +155,7 @@ function ask(event: KeyboardEvent): void {
     <svg width="284" height="40" viewBox="0 0 284 40" aria-hidden="true">
       <path class="life grid-line" d="M0 26H284" />
       {#each past?.versions.slice(-3) ?? [] as version, at (version.revision)}
-        {@const x = at * 98}
+        {const x = $derived(at * 98)}
         <g class={version.term === null ? "" : `t${version.term % 6}`}>
           <text class="axis" x={x + 44} y="10" text-anchor="middle">{words.figure(version.revision)}</text>
           <rect
@@ -165,7 +165,7 @@ function ask(event: KeyboardEvent): void {
             width="86"
             height="21"
             rx="3" />
-          <text class="cell-op" class:on={version.term !== null} x={x + 44} y="30.5" text-anchor="middle">
+          <text class={["cell-op", { on: version.term !== null }]} x={x + 44} y="30.5" text-anchor="middle">
             {version.value === null ? text.deleted : fitLabel(shownValue(version.value, 40), 12)}
           </text>
         </g>

@@ -20,8 +20,8 @@ const oneDigit = (value: number) => value.toFixed(1);
   {:else if editor.count === null}<p class="sub">{text.notReported}</p>{/if}
   <ul class="plain-list vstack gap-12">
     {#each editor.leases as lease (lease.id)}
-      {@const age = Math.max(attachment.nowMs - lease.atMs, 0) / 1000}
-      {@const left = Math.max(lease.ttl - age, 0)}
+      {const age = $derived(Math.max(attachment.nowMs - lease.atMs, 0) / 1000)}
+      {const left = $derived(Math.max(lease.ttl - age, 0))}
       <li class="columns middle gap-12" data-lease={lease.id}>
         <LeaseRing {left} granted={lease.grantedTtl} />
         <div>

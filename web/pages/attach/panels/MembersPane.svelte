@@ -78,9 +78,9 @@ const promote = (node: AttachedNode) =>
 
 <div class="members">
   {#each attachment.nodes as node (node.key)}
-    {@const watch = attachment.of(node)}
-    {@const status = node.state === "answers" ? (watch?.status ?? null) : null}
-    {@const stop = node.id === null ? null : mayStop(node.id, situation, findings)}
+    {const watch = $derived(attachment.of(node))}
+    {const status = $derived(node.state === "answers" ? (watch?.status ?? null) : null)}
+    {const stop = $derived(node.id === null ? null : mayStop(node.id, situation, findings))}
     <section data-row={node.name}>
       <p class="of mb-4">
         <b>{node.name}</b> <span class="sub">{words.text.roles[labelOf(node, watch)]}</span>
@@ -125,7 +125,7 @@ const promote = (node: AttachedNode) =>
         </p>{/if}
       {#if node.id}
         {#if leaving === node.id}
-          {@const risk = riskOfRemoving(node.id, situation, findings)}
+          {const risk = $derived(riskOfRemoving(node.id, situation, findings))}
           <div
             class="ask hstack wrap gap-6 callout mt-6"
             role="alertdialog"

@@ -48,7 +48,7 @@ const figures = $derived(placeRateLabels(links, { layout, formatRate, taken }));
 
 <svg role="none" class="full-width click-through">
   {#each figures as { rate, x, y, label } (`${rate.from} ${rate.to} ${rate.kind}`)}
-    {@const { shape } = markOf(rate.kind)}
+    {const { shape } = $derived(markOf(rate.kind))}
     <g transform="translate({x} {y})" data-rate={rate.kind} data-from={rate.from}>
       <path class="message {isHollow(shape) ? 'hollow' : 'solid'}" d={shapePath(shape, false, 1.1)} />
       {#if label}

@@ -21,16 +21,16 @@ const page = getPage();
 const words = $derived(caseWords(asked, text, page.language));
 </script>
 
-<p class="text-md mb-8" class:sub={isReview}>{words.given}</p>
+<p class={["text-md mb-8", { sub: isReview }]}>{words.given}</p>
 {#if asked.topic === "linearizable"}
   {#if isReview}<PointsBoard history={asked.history} isShown />{:else}<PointsPicture
       history={asked.history}
       points={null} />{/if}
 {:else if asked.topic === "exactlyOnce" && isReview}
-  {@const { steps } = text.cases.exactlyOnce}
+  {const { steps } = $derived(text.cases.exactlyOnce)}
   <ol class="plain-list hstack stretch wrap gap-6 mb-8">
     {#each repeatSteps(asked) as { kind, index, effectCount, isKnown } (index)}
-      <li class="size-sm vstack" class:twice={effectCount > 1}>
+      <li class={["size-sm vstack", { twice: effectCount > 1 }]}>
         <b>{steps[kind](index)}</b><span>{steps.effect(effectCount)}</span><span>
           {isKnown ? steps.known : steps.unknown}
         </span>

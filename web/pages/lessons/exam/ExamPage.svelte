@@ -77,13 +77,13 @@ const phase = $derived.by(() => {
         address={examHash(exam.seed)}
         onanother={() => (location.hash = examHash(otherSeed(exam.seed)))} />
     {:else}
-      {@const at = exam.answers.length}
-      {@const item = exam.items[at]!}
+      {const at = $derived(exam.answers.length)}
+      {const item = $derived(exam.items[at]!)}
       <p class="place text-sm sub">{text.questionOf(at + 1, exam.items.length)}</p>
       {#if at === 0}<h1 class="page-title balanced mt-4">{text.title}</h1>
         <p class="lede">{text.lede(exam.items.length)}</p>{/if}
       <div tabindex="-1" class="item mt-16" bind:this={heading}>
-        {#if item.kind === "sizing"}{@const { given, question } = sizingWords(item, text)}
+        {#if item.kind === "sizing"}{const { given, question } = $derived(sizingWords(item, text))}
           <p class="sub text-md">{given}</p>
           <h2 class="text-xl mt-16">{question}</h2>{:else if item.kind === "case"}<ExamCaseView
             asked={item.asked}

@@ -70,12 +70,14 @@ async function show(item: Exclude<ExamItem, { kind: "sizing" }>): Promise<void> 
 </p>
 <ol class="plain-list">
   {#each items as item, at (at)}
-    {@const isRight = exam.isRight(at)}
-    {@const verdict = verdictOf(item, { text, answers, pictures, language })}
+    {const isRight = $derived(exam.isRight(at))}
+    {const verdict = $derived(verdictOf(item, { text, answers, pictures, language }))}
     <li
-      class="columns gap-20 relative ruled-strong"
-      data-right={isRight}
-      class:wide={item.kind === "case" || item.kind === "sizing"}>
+      class={[
+        "columns gap-20 relative ruled-strong",
+        { wide: item.kind === "case" || item.kind === "sizing" },
+      ]}
+      data-right={isRight}>
       <div class="picture clips">
         {#if item.kind === "sizing"}<p class="sub text-md">
             {sizingWords(item, text).given}
@@ -97,8 +99,7 @@ async function show(item: Exclude<ExamItem, { kind: "sizing" }>): Promise<void> 
           </p>{/if}
         {#if item.kind !== "sizing" && (item.kind !== "case" || isScripted(item.asked))}<button
             type="button"
-            class="btn sm mt-8"
-            class:primary={!isRight}
+            class={["btn sm mt-8", { primary: !isRight }]}
             data-show={at}
             onclick={() => page.act(show(item))}>
             <Icon name="play" size={12} />{item.kind === "picture" && item.verdict.kind === "impossible"

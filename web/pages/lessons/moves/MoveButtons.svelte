@@ -44,8 +44,8 @@ function regainsFocus(buttons: HTMLElement): void {
 </script>
 
 {#snippet button({ move, isPossible }: Offer, memberName?: string)}
-  {@const label = text.verbs[move.verb](
-    move.verb === "write" ? `${KEY}=${nextValueIn(position)}` : move.target,
+  {const label = $derived(
+    text.verbs[move.verb](move.verb === "write" ? `${KEY}=${nextValueIn(position)}` : move.target),
   )}
   <!-- An impossible move keeps its place and its focus. -->
   <button
@@ -60,7 +60,7 @@ function regainsFocus(buttons: HTMLElement): void {
   </button>
 {/snippet}
 
-<div class="moves vstack gap-4 mt-4" class:compact={layout.isCompact} {@attach regainsFocus}>
+<div class={["moves vstack gap-4 mt-4", { compact: layout.isCompact }]} {@attach regainsFocus}>
   {#if memberOffers.length > 0}
     <div class="row" style:margin-left="{layout.firstSlotLeft}px">
       {#each position.members as { name } (name)}
@@ -81,7 +81,7 @@ function regainsFocus(buttons: HTMLElement): void {
   {#if siteOffers.length > 0}
     <div class="row spread" style:margin-left="{layout.boxes[0]!.left}px">
       {#each siteOffers as offer, siteIndex (offer.move.target)}
-        {@const box = layout.boxes[siteIndex]!}
+        {const box = $derived(layout.boxes[siteIndex]!)}
         <div class="vstack" style:width="{box.right - box.left}px">{@render button(offer)}</div>
       {/each}
     </div>

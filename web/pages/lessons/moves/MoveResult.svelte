@@ -25,7 +25,7 @@ const sentenceSeparator = $derived(page.language === "zh" ? "" : " ");
 </script>
 
 <Spoken text={attempt.report === null ? text.moves.unmoved(position.members.length) : ""} onlyChanges />
-<p class:said={result} class:solved={isSolved} {@attach announcedOnChange} aria-busy={isPlaying} data-caption>
+<p class={{ said: result, solved: isSolved }} {@attach announcedOnChange} aria-busy={isPlaying} data-caption>
   <b>
     {#if isSolved}<span class="tick" aria-hidden="true">✓</span>{/if}{result}
   </b>

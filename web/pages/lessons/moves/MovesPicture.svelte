@@ -57,8 +57,7 @@ function choose(name: string): void {
 </script>
 
 <div
-  class="picture"
-  class:compact={layout.isCompact}
+  class={["picture", { compact: layout.isCompact }]}
   data-turns={attempt.turns.length}
   bind:clientWidth={width}>
   {#if step.shows.without || view.stepIndex > 0 || lessonSession.showsExample}<SceneNotes

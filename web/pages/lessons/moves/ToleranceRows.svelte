@@ -24,14 +24,14 @@ let { sizes, attempt, isPlaying, text }: Props = $props();
   </thead>
   <tbody>
     {#each sizes as size, row (size)}
-      {@const isCurrent = size === attempt.position.members.length}
-      {@const crashCount = isCurrent && isPlaying ? undefined : attempt.downCounts[row]}
-      <tr class:current={isCurrent}>
+      {const isCurrent = $derived(size === attempt.position.members.length)}
+      {const crashCount = $derived(isCurrent && isPlaying ? undefined : attempt.downCounts[row])}
+      <tr class={{ current: isCurrent }}>
         <th scope="row">{size}</th>
         {#if crashCount === undefined}<td>?</td><td>?</td><td>?</td>
         {:else}
-          {@const toleratedCount = crashCount - 1}
-          {@const quorum = size - toleratedCount}
+          {const toleratedCount = $derived(crashCount - 1)}
+          {const quorum = $derived(size - toleratedCount)}
           <td>{crashCount}</td>
           <td>{toleratedCount}</td>
           <td>{text.share(quorum, size)}</td>

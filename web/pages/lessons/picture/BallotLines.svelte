@@ -21,7 +21,7 @@ const lines = $derived.by(() =>
 
 <ul class="plain-list mt-8" data-ballot>
   {#each lines as line (line.id)}
-    {@const isShown = line.id === opened?.id}
+    {const isShown = $derived(line.id === opened?.id)}
     <li>
       <p class="hstack spread gap-8">
         <span><RichText rich={words.line(line, names)} /></span>

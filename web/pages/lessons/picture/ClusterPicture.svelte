@@ -85,7 +85,7 @@ function spanOf(words: readonly string[]): Span | null {
 }
 </script>
 
-<div class="picture flex-column" class:compact={layout.isCompact} bind:clientWidth={width}>
+<div class={["picture flex-column", { compact: layout.isCompact }]} bind:clientWidth={width}>
   <SceneNotes {lessonSession} {step} {text} />
   <p
     class={isCaptionDrawn ? "caption" : "visually-hidden"}

@@ -83,17 +83,16 @@ function openSiteMenu(site: string, button: HTMLElement): void {
 </script>
 
 {#snippet siteLabel(group: MemberGroup, width: number)}
-  {@const note = noteOn(group, width)}
+  {const note = $derived(noteOn(group, width))}
   <b class="nowrap">{note && width < widthsMin.word ? group.site : text.picture.site(group.site!)}</b>
   <span class="muted nowrap">{note}</span>
 {/snippet}
 
-<div class="relative no-shrink" class:compact={layout.isCompact}>
+<div class={["relative no-shrink", { compact: layout.isCompact }]}>
   {#each groups as group, groupIndex (groupIndex)}
-    {@const { left, right } = layout.boxes[groupIndex]!}
+    {const { left, right } = $derived(layout.boxes[groupIndex]!)}
     <div
-      class="box {group.state}"
-      class:split={hasSplitBrainLeader(group)}
+      class={["box", group.state, { split: hasSplitBrainLeader(group) }]}
       style:left="{left}px"
       style:width="{right - left}px">
       {#if group.site !== null && hasMenus}

@@ -22,7 +22,7 @@ function alignment(share: number): string {
 <div class="pointer relative no-shrink" style:width="{width}px">
   {#if target}
     <i
-      class:bracket={target.right > target.left}
+      class={{ bracket: target.right > target.left }}
       style:left="{target.left - column.left}px"
       style:width="{target.right - target.left}px"></i>
   {/if}

@@ -63,14 +63,13 @@ function describe(client: Client) {
 }
 </script>
 
-<div class="clients relative no-shrink" class:compact={layout.isCompact} style:height="{height}px">
+<div class={["clients relative no-shrink", { compact: layout.isCompact }]} style:height="{height}px">
   {#each clients as { key, member, name, label, request, response, state, isEarlier, x }, at (key)}
-    {@const { left, right } = boxes[at]!}
-    {@const fromX = Math.min(Math.max(x, left + fontSize), right - fontSize)}
-    {@const line = `M${fromX} ${bottom}L${x} ${memberTop}`}
+    {const { left, right } = $derived(boxes[at]!)}
+    {const fromX = $derived(Math.min(Math.max(x, left + fontSize), right - fontSize))}
+    {const line = $derived(`M${fromX} ${bottom}L${x} ${memberTop}`)}
     <svg
-      class="click-through {state}"
-      class:earlier={isEarlier}
+      class={["click-through", state, { earlier: isEarlier }]}
       width={layout.width}
       height={memberTop}
       aria-hidden="true">
@@ -78,8 +77,7 @@ function describe(client: Client) {
       {#key label}{#if untrack(() => isMoving)}<path class="dot" d={line} pathLength="1" />{/if}{/key}
     </svg>
     <div
-      class="client text-center {state}"
-      class:earlier={isEarlier}
+      class={["client text-center", state, { earlier: isEarlier }]}
       role="img"
       aria-label={label}
       title={label}

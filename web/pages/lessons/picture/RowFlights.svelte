@@ -82,12 +82,12 @@ function follow(flight: Flight, node: SVGGElement): (() => void) | void {
   {#if cargo}<path class="link active" d={arcOf(lead).path} />{/if}
 {/each}
 {#each flights as { key, lead, cargo, isCovered } (key)}
-  {@const { shape, reply } = markOf(lead.kind)}
+  {const { shape, reply } = $derived(markOf(lead.kind))}
   <g aria-hidden="true" data-flight={lead.kind} {@attach (node: SVGGElement) => follow(lead, node)}>
     {#if cargo && !isCovered}
-      {@const label = fitLabel(cargo.label, LABEL_LENGTH_MAX)}
-      {@const isLeftward = layout.xs.get(lead.to)! < layout.xs.get(lead.from)!}
-      {@const half = wordWidth(label, 12) / 2 + 3}
+      {const label = $derived(fitLabel(cargo.label, LABEL_LENGTH_MAX))}
+      {const isLeftward = $derived(layout.xs.get(lead.to)! < layout.xs.get(lead.from)!)}
+      {const half = $derived(wordWidth(label, 12) / 2 + 3)}
       <g class="cargo t{(cargo.term ?? 0) % 6}" transform="scale({layout.isCompact ? 1 : 1.25})">
         <!-- The tip points to the receiver. -->
         <path

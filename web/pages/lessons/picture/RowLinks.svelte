@@ -50,11 +50,10 @@ const links = $derived.by(() => {
 </script>
 
 {#each breaks as isBroken, gap (gap)}
-  {@const [left, right] = [layout.boxes[gap]!.right, layout.boxes[gap + 1]!.left]}
-  {@const wall = `M${(left + right) / 2} ${layout.y - layout.radius}v${2 * layout.radius}`}
+  {const [left, right] = $derived([layout.boxes[gap]!.right, layout.boxes[gap + 1]!.left])}
+  {const wall = $derived(`M${(left + right) / 2} ${layout.y - layout.radius}v${2 * layout.radius}`)}
   {#if frame.layout && (groups.length === 2 || isBroken)}<path
-      class="link active"
-      class:cut={isBroken}
+      class={["link active", { cut: isBroken }]}
       d="M{left} {layout.y}H{right}" />{/if}
   {#if isBroken}
     <g role="img" aria-label={text.partition} stroke-width={12 * scale}>
@@ -66,7 +65,7 @@ const links = $derived.by(() => {
 {#each links as { key, a, b, cutCount, path, at } (key)}
   <path class="link active" d={path} stroke-dasharray={cutCount > 0 ? "2 4" : null} />
   {#if cutCount > 0}
-    {@const arrow = isCut(a.id, b.id) ? "M4-5L-4 0L4 5" : "M-4-5L4 0L-4 5"}
+    {const arrow = $derived(isCut(a.id, b.id) ? "M4-5L-4 0L4 5" : "M-4-5L4 0L-4 5")}
     <!-- A link that still works in one direction has an arrowhead instead of a cross. -->
     <path
       class="link-way"

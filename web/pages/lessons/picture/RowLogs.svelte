@@ -94,9 +94,9 @@ function describe(slot: Slot): string {
       </text>
       <!-- Keyed by kind too, for the reason that LogRow gives. -->
       {#each table.logs as { id, slots, decidingRow } (`${id} ${slots[row]?.kind}`)}
-        {@const slot = slots[row]!}
+        {const slot = $derived(slots[row]!)}
         <g
-          class:lost={slot.kind === "entry" && isLost(frame, slot.cell, acknowledged)}
+          class={{ lost: slot.kind === "entry" && isLost(frame, slot.cell, acknowledged) }}
           data-slot={memberNameOf(frame, id)}
           transform="translate({layout.xs.get(id)! / zoom - size.width / 2} 0)">
           {#if slot.kind === "empty"}<rect

@@ -140,12 +140,10 @@ const behaviour = $derived.by(() => {
 </script>
 
 <g
-  class="place t{isPlain ? 2 : term % 6} text-middle"
-  class:compact={isCompact}
+  class={["place", `t${isPlain ? 2 : term % 6}`, "text-middle", { compact: isCompact }]}
   style:transform="translate({x}px, {layout.y}px)">
   <g
-    class="member"
-    class:clickable={hasMenu || choice}
+    class={["member", { clickable: hasMenu || choice }]}
     aria-label={label}
     data-member={name}
     data-role={role}
@@ -172,7 +170,7 @@ const behaviour = $derived.by(() => {
     <RoleBadge {role} x={radius * 0.85} y={-radius * 0.85} scale={isCompact ? 0.8 : 1.35} />
   </g>
   <g aria-hidden="true" transform="translate(0 {radius * 1.3})">
-    <text class="name" class:member-name={!isStopped} class:member-note={isStopped} y={lineHeight}>
+    <text class={["name", { "member-name": !isStopped, "member-note": isStopped }]} y={lineHeight}>
       {name}
     </text>
     <text class="status member-note" y={2 * lineHeight}>{status}</text>

@@ -50,16 +50,14 @@ function revisionsOf({ view }: HostedMember): Fact | null {
 </script>
 
 {#snippet row(heading: string, factOf: (member: HostedMember, store: Store) => Fact | null)}
-  <div class="row relative no-shrink" class:compact={layout.isCompact}>
+  <div class={["row relative no-shrink", { compact: layout.isCompact }]}>
     <span class="heading muted" style:width="{layout.firstSlotLeft - 3}px">{heading}</span>
     {#each scene.frame.members as member (member.id)}
-      {@const store = scene.stores.get(member.id)}
-      {@const fact = store && factOf(member, store)}
+      {const store = $derived(scene.stores.get(member.id))}
+      {const fact = $derived(store && factOf(member, store))}
       {#if fact}
         <span
-          class="fact nowrap text-center"
-          class:absent={fact.isAbsent}
-          class:read={fact.isRead}
+          class={["fact nowrap text-center", { absent: fact.isAbsent, read: fact.isRead }]}
           role="img"
           aria-label={page.text.about(member.name, fact.words)}
           data-store={member.name}

@@ -32,9 +32,9 @@ function setAnswer(input: string): void {
     value={said[0] ?? ""}
     oninput={(event) => setAnswer(event.currentTarget.value)} />
 {:else}
-  {@const isRight = isRevealed && said[0] === right[0]}
+  {const isRight = $derived(isRevealed && said[0] === right[0])}
   <div class="hstack gap-6">
-    <p class="option mine hstack spread grow" class:right={isRight}>
+    <p class={["option mine hstack spread grow", { right: isRight }]}>
       <b>{said[0]}</b> <small class="muted">{isRight ? text.yoursRight : text.yours}</small>
     </p>
     {#if isRevealed && !isRight}

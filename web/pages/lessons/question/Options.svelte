@@ -32,10 +32,10 @@ function remark(isRight: boolean, isMine: boolean): string {
 }
 </script>
 
-<div class="vstack gap-6" class:many={options.length > ONE_COLUMN_MAX}>
+<div class={["vstack gap-6", { many: options.length > ONE_COLUMN_MAX }]}>
   {#each options as option (option)}
-    {@const isMine = said.includes(option)}
-    {@const isRight = isRevealed && right.includes(option)}
+    {const isMine = $derived(said.includes(option))}
+    {const isRight = $derived(isRevealed && right.includes(option))}
     {#if onchange && kind === "choice"}
       <!-- Not a radio button: an arrow key would give the answer. -->
       <button type="button" class="option open choice" data-option={option} onclick={() => choose(option)}>
@@ -44,13 +44,17 @@ function remark(isRight: boolean, isMine: boolean): string {
     {:else if onchange || !isBrief || isMine || isRight}
       <svelte:element
         this={isRevealed ? "div" : "label"}
-        class="option columns middle"
-        class:open={onchange}
-        class:chosen={onchange && isMine}
-        class:mine={!onchange && isMine}
-        class:right={isRight}
-        class:muted={!onchange && !isMine && !isRight}
-        class:explained={reasonKeys.includes(option)}
+        class={[
+          "option columns middle",
+          {
+            open: onchange,
+            chosen: onchange && isMine,
+            mine: !onchange && isMine,
+            right: isRight,
+            muted: !onchange && !isMine && !isRight,
+            explained: reasonKeys.includes(option),
+          },
+        ]}
         data-option={option}>
         {#if isRevealed}<b class="text-center" aria-hidden="true">{isRight ? "✓" : isMine ? "✕" : ""}</b>
         {:else}
@@ -63,7 +67,7 @@ function remark(isRight: boolean, isMine: boolean): string {
             onchange={() => choose(option)} />
         {/if}
         <span>
-          <span class:bold={isRight}><InlineText text={words.options[option]!} plain /></span>
+          <span class={{ bold: isRight }}><InlineText text={words.options[option]!} plain /></span>
           {#if isRight || (isMine && !onchange)}
             <small class="muted">
               {remark(isRight, isMine)}

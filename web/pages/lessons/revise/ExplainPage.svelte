@@ -39,10 +39,9 @@ const revealLabel = $derived(own.text.trim() === "" ? text.giveUp : text.reveal)
 <PageLayout reading title={text.title} lede={text.lede}>
   <nav class="hstack gap-6 wrap" aria-label={all.map.title}>
     {#each NAMES as one (one)}
-      {@const { isRevealed, ticked } = explanationOf(progress, one)}
+      {const { isRevealed, ticked } = $derived(explanationOf(progress, one))}
       <a
-        class="btn sm"
-        class:primary={one === topic}
+        class={["btn sm", { primary: one === topic }]}
         aria-current={one === topic ? "step" : undefined}
         href={hashFor(one)}
         {@attach (link) => {
@@ -66,8 +65,7 @@ const revealLabel = $derived(own.text.trim() === "" ? text.giveUp : text.reveal)
     <p class="acts hstack gap-6 wrap">
       <button
         type="button"
-        class="btn"
-        class:primary={!own.isRevealed}
+        class={["btn", { primary: !own.isRevealed }]}
         data-act="points"
         onclick={() => save({ isRevealed: !own.isRevealed, ticked: [] })}>
         {own.isRevealed ? text.again : revealLabel}

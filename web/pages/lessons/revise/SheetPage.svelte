@@ -21,7 +21,7 @@ const ROWS = Object.keys(SHEET_RUNS) as SheetRow[];
     </thead>
     <tbody>
       {#each ROWS as row (row)}
-        {@const words = text.rows[row]}
+        {const words = $derived(text.rows[row])}
         <tr class="ruled-strong">
           <th class="extra-bold" scope="row">{words.what}</th>
           {#each SIDES as side (side)}

@@ -40,7 +40,7 @@ const topics = $derived(
   </h2>
   <ul class="plain-list columns gap-8">
     {#each topics as { topic, lesson, isLearned, isRevealed, ticked } (topic)}
-      <li class="hstack stretch wrap" class:learned={isLearned} data-topic={topic} data-learned={isLearned}>
+      <li class={["hstack stretch wrap", { learned: isLearned }]} data-topic={topic} data-learned={isLearned}>
         <b class="full-width">{text.topics[topic].name}</b>
         <a class="text-sm" href={lessonHash(lesson)}>
           {isLearned ? text.map.learned : text.map.lesson(lessonPosition(lessons, lesson)!)}

@@ -23,7 +23,7 @@ const CHOICES = [
 <h1 class="balanced" tabindex="-1" {@attach takesFocus}>{text.sizes.verdict}</h1>
 <div class="choices vstack gap-12 mt-12">
   {#each CHOICES as { size, sites } (size)}
-    {@const { when, why, open } = text.sizes.choices[size]}
+    {const { when, why, open } = $derived(text.sizes.choices[size])}
     <div class="card vstack gap-8">
       <p><b>{when}</b> {why}</p>
       <a class="btn" href="{hashOf('lab')}?sites={sites}&rtt=zones">{open}</a>

@@ -69,8 +69,9 @@ function responseText(outcome: Outcome | null, side: string | undefined): string
     {:else}
       <p class="status">
         {#each state.requests as { member, outcome } (member)}
-          {@const side =
-            state.sides.length > 1 ? state.sides.findIndex(({ members }) => members.includes(member)) : -1}
+          {const side = $derived(
+            state.sides.length > 1 ? state.sides.findIndex(({ members }) => members.includes(member)) : -1,
+          )}
           <b class="nowrap">{responseText(outcome, words.sides[side])}</b>
         {:else}<span class="muted">
             {zonesOf(state)

@@ -42,17 +42,16 @@ const wall = $derived(`M${(ring[1]!.x + ring[2]!.x) / 2} ${13 - height / 2}V${he
 </script>
 
 <svg
-  class="full-width t2"
-  class:upright={shape === UPRIGHT}
+  class={["full-width t2", { upright: shape === UPRIGHT }]}
   viewBox="{middleX - width / 2} {-height / 2 - 1} {width} {height}"
   role="img"
   aria-label={label}>
   {#each new Set(sites) as name (name)}
-    {@const { x, y, width, height, nameAt } = zones[name]!}
-    {@const isServing = sides.some(
-      ({ members, isQuorum }) => isQuorum && members.some((at) => sites[at] === name),
+    {const { x, y, width, height, nameAt } = $derived(zones[name]!)}
+    {const isServing = $derived(
+      sides.some(({ members, isQuorum }) => isQuorum && members.some((at) => sites[at] === name)),
     )}
-    <rect class="zone" class:isServing x={x - width / 2} y={y - height / 2} {width} {height} rx="8" />
+    <rect class={["zone", { isServing }]} x={x - width / 2} y={y - height / 2} {width} {height} rx="8" />
     <text class="zone-name text-middle" {...nameAt} font-size="19">{name}</text>
   {/each}
   {#each showsCopies && leader ? ring.filter((one) => one !== leader) : [] as { x, y }, at (at)}
@@ -60,7 +59,7 @@ const wall = $derived(`M${(ring[1]!.x + ring[2]!.x) / 2} ${13 - height / 2}V${he
     <path class="copy moving" d="M{leader!.x} {leader!.y}L{x} {y}" pathLength="1" />
   {/each}
   {#each sites.length > 0 ? [] : sides as { members, isQuorum }, side (side)}
-    {@const d = groupOutline(members.map((at) => ring[at]!))}
+    {const d = $derived(groupOutline(members.map((at) => ring[at]!)))}
     <path class={isQuorum ? "water-line" : "shore-line"} {d} stroke-width={SHORE_WIDTH + 2} />
     <path class={isQuorum ? "water-fill" : "shore-fill"} {d} stroke-width={SHORE_WIDTH} />
   {/each}
@@ -70,14 +69,14 @@ const wall = $derived(`M${(ring[1]!.x + ring[2]!.x) / 2} ${13 - height / 2}V${he
     </g>
   {/if}
   {#each roles as role, at (at)}
-    {@const isStopped = role === "stopped"}
-    {@const drawn = role === "preCandidate" ? "follower" : role}
+    {const isStopped = $derived(role === "stopped")}
+    {const drawn = $derived(role === "preCandidate" ? "follower" : role)}
     <g transform="translate({ring[at]!.x} {ring[at]!.y})">
       {#if requests.some(({ member, outcome }) => member === at && outcome === null)}<circle
           class="selected-halo"
           r={RADIUS + 6} />{/if}
       <DiscFace radius={RADIUS} outline={drawn} />
-      <text class="disc-number text-middle" class:stopped={isStopped} y="7" font-size="19">#{at + 1}</text>
+      <text class={["disc-number text-middle", { stopped: isStopped }]} y="7" font-size="19">#{at + 1}</text>
       <RoleBadge role={drawn} x={RADIUS * 0.85} y={-RADIUS * 0.85} scale={1} />
     </g>
   {/each}

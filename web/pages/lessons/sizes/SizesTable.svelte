@@ -112,10 +112,10 @@ function lookOf(result: SizeResult | undefined): "works" | "stops" | null {
       {#each lesson.sizes as size (size)}<td>{toleratedFailures(size)}</td>{/each}
     </tr>
     {#each rows as { label, isCurrent, results } (label)}
-      <tr class="result" class:current={isCurrent} class:earlier={!isCurrent}>
+      <tr class={["result", { current: isCurrent, earlier: !isCurrent }]}>
         <th scope="row">{label}</th>
         {#each lesson.sizes as size, at (size)}
-          {@const result = results?.[at]}
+          {const result = $derived(results?.[at])}
           <td class={lookOf(result)}>
             {result ? cellText(result) : "?"}
           </td>

@@ -16,7 +16,7 @@ let { rows, xs, layout, text }: Props = $props();
 
 {#each rows as { flag, cells } (flag)}
   <dl data-flag={flag}>
-    <dt class="hstack gap-8 muted" class:mono={flag !== "data-dir"}>
+    <dt class={["hstack gap-8 muted", { mono: flag !== "data-dir" }]}>
       {flag === "data-dir" ? text.data : `--${flag}`}
     </dt>
     {#each cells as { machine: { name, dataDir }, value, differs } (dataDir)}

@@ -20,8 +20,8 @@ const machines = $derived(
     <h2 class="small-label not-bold">{text.log}</h2>
     {#each machines as { name, dataDir, log }, place (dataDir)}
       {#each log as { sentences, advice }, at (at)}
-        {@const isOpen = unfolded.has(dataDir)}
-        <p class="hstack baseline gap-8" class:sub={place > 0} data-log={name}>
+        {const isOpen = $derived(unfolded.has(dataDir))}
+        <p class={["hstack baseline gap-8", { sub: place > 0 }]} data-log={name}>
           <b class="no-shrink">{name}:</b>
           <span class="can-shrink break-anywhere">
             <CodeText text={text.sentences(sentences)} />

@@ -31,15 +31,13 @@ const NOTE_WIDTH_MIN = 190;
 const { radius, y, lineHeight, isCompact, boxes } = $derived(layout);
 </script>
 
-<svg role="none" class="full-width no-shrink" class:compact={isCompact} height={layout.height}>
+<svg role="none" class={["full-width no-shrink", { compact: isCompact }]} height={layout.height}>
   {#each groups as { letter, machines, memberCount }, at (at)}
-    {@const { left, right, xs } = boxes[at]!}
-    {@const runningXs = xs.filter((_, place) => isRunningMember(machines[place]!))}
+    {const { left, right, xs } = $derived(boxes[at]!)}
+    {const runningXs = $derived(xs.filter((_, place) => isRunningMember(machines[place]!)))}
     <g data-cluster={letter}>
       <rect
-        class="box"
-        class:none={letter === null}
-        class:quorum={machines.some(({ state }) => state === "leader")}
+        class={["box", { none: letter === null, quorum: machines.some(({ state }) => state === "leader") }]}
         x={left + 0.5}
         y="0.5"
         width={right - left - 1}
@@ -55,14 +53,14 @@ const { radius, y, lineHeight, isCompact, boxes } = $derived(layout);
       </text>
       {#if runningXs.length > 1}<path class="link busy" d="M{runningXs[0]} {y}H{runningXs.at(-1)}" />{/if}
       {#if letter !== null && groups[at + 1]?.letter}
-        {@const wall = `M${(right + boxes[at + 1]!.left) / 2} ${y - radius}v${2 * radius}`}
+        {const wall = $derived(`M${(right + boxes[at + 1]!.left) / 2} ${y - radius}v${2 * radius}`)}
         <g stroke-width={isCompact ? 8 : 12}>
           <path class="wall-bed" d={wall} /><path class="wall-tick" d={wall} stroke-dasharray="2 4" />
         </g>
       {/if}
       {#each machines as machine, place (machine.dataDir)}
-        {@const { name, state, stored } = machine}
-        {@const outline = OUTLINES[state]}
+        {const { name, state, stored } = $derived(machine)}
+        {const outline = $derived(OUTLINES[state])}
         <g
           class="t{(stored?.term ?? 0) % 6} text-middle"
           transform="translate({xs[place]} {y})"

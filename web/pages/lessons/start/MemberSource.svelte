@@ -50,9 +50,7 @@ const addressOf = (url: string) =>
   <ol class="plain-list">
     {#each slots as { slot, x, differs }, at (at)}
       <li
-        class="note flex-column text-center"
-        class:free={slot === null}
-        class:differs
+        class={["note flex-column text-center", { free: slot === null, differs }]}
         style:width="{pitch - gap + 2}px"
         style:margin-left="{x - (pitch - gap) / 2 - 2}px">
         {#if slot === null}{text.free}

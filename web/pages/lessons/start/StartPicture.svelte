@@ -91,8 +91,11 @@ const relevantRows = $derived(
 );
 </script>
 
-<div class="picture flex-column" class:compact={isCompact} bind:clientWidth={width}>
-  <p class="text-xl bold mb-8" class:visually-hidden={page.phone} {@attach announcedOnChange} data-caption>
+<div class={["picture flex-column", { compact: isCompact }]} bind:clientWidth={width}>
+  <p
+    class={["text-xl bold mb-8", { "visually-hidden": page.phone }]}
+    {@attach announcedOnChange}
+    data-caption>
     {captionOf(starts, words.caption)}
   </p>
   {#if width > 0}

@@ -147,8 +147,7 @@ async function openInWatch({ recording }: Scene): Promise<void> {
         <!-- One element, so that it keeps the focus when the play begins. -->
         <button
           type="button"
-          class="btn big"
-          class:primary={scene === null}
+          class={["btn big", { primary: scene === null }]}
           data-once
           onclick={() => (play.isPlaying ? play.skip() : tryToBreak())}>
           {#if play.isPlaying}{text.skip}{:else if scene}<Icon

@@ -28,11 +28,13 @@ function sentenceOf(requirement: Requirement): string {
 
 <ul class="plain-list">
   {#each requirementsOf(brief) as requirement, at (requirement)}
-    {@const trial = at < play.markedCount ? play.trials[at] : undefined}
-    {@const isShown = play.scene?.trial.requirement === requirement}
-    {@const mark = trial ? (trial.result === "holds" ? "met" : "broken") : isShown ? "playing" : "open"}
+    {const trial = $derived(at < play.markedCount ? play.trials[at] : undefined)}
+    {const isShown = $derived(play.scene?.trial.requirement === requirement)}
+    {const mark = $derived(
+      trial ? (trial.result === "holds" ? "met" : "broken") : isShown ? "playing" : "open",
+    )}
     <li data-mark={mark}>
-      <button type="button" class:isShown disabled={!trial} onclick={() => play.replay(at)}>
+      <button type="button" class={{ isShown }} disabled={!trial} onclick={() => play.replay(at)}>
         <span class="mark centered {mark}" role="img" aria-label={text.marks[mark]}>
           <svg class="icon" width="16" height="16" viewBox="0 0 16 16"><path d={SIGNS[mark]} /></svg>
         </span>

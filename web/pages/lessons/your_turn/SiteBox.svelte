@@ -69,9 +69,7 @@ async function change(by: 1 | -1): Promise<void> {
 </script>
 
 <div
-  class="site"
-  class:isFailed
-  class:isServed
+  class={["site", { isFailed, isServed }]}
   role="group"
   aria-label={page.text.about(text.site(name), text.machines(brief.machines[site]!, count))}
   style:--machine-count={Math.max(...brief.machines)}

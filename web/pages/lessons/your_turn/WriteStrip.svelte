@@ -42,16 +42,17 @@ function msOf(step: (typeof steps)[number] | undefined, down: readonly number[])
 <div class="writes nowrap" role="img" aria-label={text.label(writtenCount, at + 1)}>
   <span class="muted">{text.writes}</span>
   {#each phases as { from, event, written, hasGap, ms } (from)}
-    <div class="phase" class:hasEvent={event !== ""} class:hasGap class:ahead={from > at}>
+    <div class={["phase", { hasEvent: event !== "", hasGap, ahead: from > at }]}>
       <p class="hstack spread sub">
         <span>{event}</span>
-        {#if ms !== null}<b class="ink-text" class:ahead={written[0]!.at > at}>{ms} ms</b>{/if}
+        {#if ms !== null}<b class={["ink-text", { ahead: written[0]!.at > at }]}>{ms} ms</b>{/if}
       </p>
       <div class="hstack">
         {#if hasGap}<b class="gap hstack gap-4">{written.length > 0 ? text.election : text.noQuorum}</b>{/if}
         {#each written as { write, discs, at: index } (index)}
-          <i class="tick" class:ahead={index > at} style:color="var(--term-{discs[write.leader!]!.term! % 6})"
-          ></i>
+          <i
+            class={["tick", { ahead: index > at }]}
+            style:color="var(--term-{discs[write.leader!]!.term! % 6})"></i>
         {/each}
       </div>
     </div>

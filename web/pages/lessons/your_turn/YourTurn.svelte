@@ -48,7 +48,7 @@ function otherBrief(present: number): BriefId {
   {#if following}<a class="btn primary big" href={yourTurnHash(following)}>{words.next}</a>
   {:else}
     {#if canRun}<a class="btn primary big" href={ownCluster}>{words.run}</a>{/if}
-    <a class="btn big" class:primary={!canRun} href={another}>{words.another}</a>
+    <a class={["btn big", { primary: !canRun }]} href={another}>{words.another}</a>
   {/if}
 {/snippet}
 
@@ -59,7 +59,7 @@ function otherBrief(present: number): BriefId {
         <h1 class="column-title">{words.title}</h1>
         <nav class="hstack gap-4" aria-label={words.briefs}>
           {#each FIXED_IDS as one (one)}
-            {@const isSolved = hasSolved(progress, one)}
+            {const isSolved = $derived(hasSolved(progress, one))}
             <a
               class="btn"
               href={yourTurnHash(one)}

@@ -26,7 +26,7 @@ const assumed = $derived(
   <b class="text-xl break-anywhere">
     {isUnknown ? "?" : printPlacement({ sites: lettered(sizing.description.placement.sites) })}
   </b>
-  <span class="grow region" class:withdrawn={refusal}>
+  <span class={["grow region", { withdrawn: refusal }]}>
     <span class="break-anywhere">
       {sizing.said.choosesCounts ? sizing.placementTexts.sites : text.placement(counts)}
     </span>

@@ -94,7 +94,7 @@ const parts = $derived([
       <div class="goals ruled columns text-sm" role="radiogroup" aria-labelledby={id}>
         <span {id} class="muted">{text.editor.survive}</span>
         {#each GOALS as { kind } (kind)}
-          <label class="hstack gap-6 touch-target" class:bold={needs.survive === kind}>
+          <label class={["hstack gap-6 touch-target", { bold: needs.survive === kind }]}>
             <input
               type="radio"
               name={id}

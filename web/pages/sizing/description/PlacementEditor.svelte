@@ -90,25 +90,23 @@ function endDrag(): void {
   <label class="muted text-sm" for={id}>{text.editor.members}</label>
   <PlacementInput {id} field="sites" />
   <p class="small-label">{text.editor.membersHint}</p>
-  <div class="hstack wrap gap-6 can-shrink" class:withdrawn={sizing.edits.refusalIn("sites")?.stands}>
+  <div class={["hstack wrap gap-6 can-shrink", { withdrawn: sizing.edits.refusalIn("sites")?.stands }]}>
     {#each sites as { name }, site (site)}
       <!-- Firefox drags nothing out of a real button. -->
       <div
-        class="site hstack gap-4 clickable"
+        class={["site hstack gap-4 clickable", { target: (target ?? picked?.site) === site }]}
         role="button"
         tabindex="0"
         aria-pressed={picked?.site === site}
         aria-label={picked && picked.site !== site ? text.editor.moveTo(name) : text.editor.moveFrom(name)}
         onclick={(event) => press(event, site)}
         onkeydown={(event) => pressByKey(event, site)}
-        class:target={(target ?? picked?.site) === site}
         data-site={name}
         {...dropTarget(site)}>
         <span class="text-sm truncate">{name}</span>
         {#each placedMembers({ sites }).filter((member) => member.site === site) as member, i (i)}
           <span
-            class="member no-shrink"
-            class:learner={member.isLearner}
+            class={["member no-shrink", { learner: member.isLearner }]}
             role="img"
             aria-label={member.isLearner ? text.editor.learner : text.editor.voter}
             title={text.editor.drag}
@@ -121,8 +119,7 @@ function endDrag(): void {
     {#if sites.length < SITE_COUNT_MAX}
       <button
         type="button"
-        class="site new centered accent-text"
-        class:target={target === sites.length}
+        class={["site new centered accent-text", { target: target === sites.length }]}
         aria-label={text.editor.addSite}
         aria-disabled={isFull && !picked}
         title={isFull ? text.editor.full : text.editor.addSite}

@@ -17,8 +17,7 @@ const error = $derived(refusal?.stands ? placementError(refusal.text) : null);
 <div>
   <input
     {id}
-    class="field full-width"
-    class:long={value.length > 12}
+    class={["field full-width", { long: value.length > 12 }]}
     autocomplete="off"
     autocapitalize="off"
     spellcheck="false"

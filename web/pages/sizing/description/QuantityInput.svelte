@@ -29,7 +29,7 @@ function type(text: string): void {
 }
 </script>
 
-<div class:isRefused={refusal !== undefined}>
+<div class={{ isRefused: refusal !== undefined }}>
   <label class="hstack spread gap-8 text-sm">
     <span class="break-anywhere">{label}</span>
     <input

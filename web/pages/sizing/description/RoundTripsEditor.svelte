@@ -31,7 +31,7 @@ function change(key: string, value: string): void {
 
 <DistanceChoice {text} />
 {#each [...sitePairs(names.length), [0, 0] as const] as [a, b] (`${a}-${b}`)}
-  {@const key = a === b ? "local" : pairKey(names[a]!, names[b]!)}
+  {const key = $derived(a === b ? "local" : pairKey(names[a]!, names[b]!))}
   <QuantityInput
     label={a === b ? text.editor.local : `${names[a]}–${names[b]}`}
     edits={sizing.edits}

@@ -11,7 +11,7 @@ const isImpossible = $derived(sizing.result.kind === "impossible");
 const hasCluster = $derived(!sizing.isUnfinished && !isImpossible);
 </script>
 
-<div class="set-up not-printed" class:isPinned>
+<div class={["set-up not-printed", { isPinned }]}>
   <a
     class="btn primary big full-width"
     role={hasCluster ? undefined : "link"}

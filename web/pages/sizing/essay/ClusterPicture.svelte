@@ -16,9 +16,7 @@ let { groups, links }: { groups: readonly Group[]; links: readonly GroupLink[] }
   {#each groups as { name, members, writes, outcome }, at (at)}
     {#if at > 0}{@render link(links[at - 1]!, "between")}{/if}
     <div
-      class="group card nowrap"
-      class:isSite={name !== ""}
-      class:wet={writes !== "stop"}
+      class={["group card nowrap", { isSite: name !== "", wet: writes !== "stop" }]}
       style:flex-grow={members.length + 0.6}>
       <b>{name}</b>
       <div class="members hstack">
@@ -28,14 +26,12 @@ let { groups, links }: { groups: readonly Group[]; links: readonly GroupLink[] }
               <SmallDisc {disc} x={0} y={0} radius={22} strong />
               <circle class="timer-arc" r="29" pathLength="1" stroke-dasharray="{timeLeft.toFixed(2)} 1" />
             </svg>
-            {#key label}<span aria-hidden="true" class:bold={disc.role === "leader"}>{label}</span>{/key}
+            {#key label}<span aria-hidden="true" class={{ bold: disc.role === "leader" }}>{label}</span>{/key}
           </div>
         {/each}
       </div>
       {#key outcome}<span
-          class="outcome text-sm {writes}"
-          class:chip={writes === "stop"}
-          class:dark={writes === "stop"}>
+          class={["outcome text-sm", writes, { chip: writes === "stop", dark: writes === "stop" }]}>
           {outcome}
         </span>{/key}
     </div>

@@ -20,7 +20,9 @@ let { head, rows }: { head: readonly string[]; rows: readonly Row[] } = $props()
         {#each cells as cell, column (column)}
           <td>
             {#if typeof cell === "string"}{cell}{:else if "pips" in cell}
-              {@const label = `${cell.pips.filter((pip) => pip === "up").length} / ${cell.pips.length}`}
+              {const label = $derived(
+                `${cell.pips.filter((pip) => pip === "up").length} / ${cell.pips.length}`,
+              )}
               <svg
                 viewBox="0 0 {cell.pips.length * 20} 20"
                 style:width="{cell.pips.length * (head.length > 0 ? 1.15 : 2.4)}em"

@@ -53,8 +53,8 @@ const curveOf = $derived(areaOf.lineY1());
         : words.farAbove}
     </text>
     {#if growth.fullAt === null}
-      {@const peakY = y(growth.peakBytes)}
-      {@const labelY = peakY > TOP + 24 ? peakY - 8 : y(0) - 12}
+      {const peakY = $derived(y(growth.peakBytes))}
+      {const labelY = $derived(peakY > TOP + 24 ? peakY - 8 : y(0) - 12)}
       <path class="rule" d="M{LEFT} {peakY}H{width}" />
       <text class="bold" x={width} y={labelY} text-anchor="end">
         {words.settles(printBytes(growth.peakBytes))}

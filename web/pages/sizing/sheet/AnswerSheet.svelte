@@ -59,7 +59,7 @@ const printScale = $derived.by(() => {
         {#each whyNot.figure.bars as { label, value, text: figure }, at (at)}
           <p class="hstack gap-6 nowrap text-sm">
             <span class="size">{label}</span>
-            <i class:isOwn={at > 0} style:width="{(50 * value) / longestBar}%"></i>
+            <i class={{ isOwn: at > 0 }} style:width="{(50 * value) / longestBar}%"></i>
             <b>{figure}</b>
           </p>
         {/each}

@@ -7,7 +7,7 @@ import type { SizingStrings } from "../en.ts";
 let { sheet, text }: { sheet: Sheet; text: SizingStrings } = $props();
 </script>
 
-<table class="text-sm" class:isDense={sheet.columns.length > 3}>
+<table class={["text-sm", { isDense: sheet.columns.length > 3 }]}>
   <thead>
     <tr>
       <th scope="col" class="loss size-lg bold ink-text">{text.answers.tolerance.loss}</th>
@@ -21,8 +21,10 @@ let { sheet, text }: { sheet: Sheet; text: SizingStrings } = $props();
         <th scope="row" class="loss">{label}</th>
         {#each clients ?? [] as service, column (column)}
           <td
-            class:served={typeof service !== "string"}
-            class:stop={typeof service === "string" && service !== "down"}>
+            class={{
+              served: typeof service !== "string",
+              stop: typeof service === "string" && service !== "down",
+            }}>
             {cellText(service, text)}
           </td>
         {:else}

@@ -44,9 +44,9 @@ const height = $derived(BOX_HEIGHT + ARC_STEP * (sites.length - 1) + 8);
 
 <!-- The headline and the form say the same in words. -->
 <svg viewBox="-1 -1 {WIDTH + 2} {height}" aria-hidden="true">
-  {#each arcs as { path, isAssumed } (path)}<path class="arc" class:isAssumed d={path} />{/each}
+  {#each arcs as { path, isAssumed } (path)}<path class={["arc", { isAssumed }]} d={path} />{/each}
   {#each arcs as { path, x, y, ms, isAssumed } (path)}
-    <text class="trip text-xs" class:bold={!isAssumed} {x} y={y + 4}>
+    <text class={["trip text-xs", { bold: !isAssumed }]} {x} y={y + 4}>
       {isAssumed ? "≈" : ""}{printMs(ms)} ms
     </text>
   {/each}
@@ -58,7 +58,7 @@ const height = $derived(BOX_HEIGHT + ARC_STEP * (sites.length - 1) + 8);
   {/each}
   {#each discs as { x, radius, isLearner, isLeader } (x)}
     <g transform="translate({x} 42) scale({radius / 10})">
-      <circle class:isLearner class:isLeader r="10" />
+      <circle class={{ isLearner, isLeader }} r="10" />
       {#if isLeader}<path class="crown" d="M-4.5 4l-1 -7l3 2.5l2.5 -4.5l2.5 4.5l3 -2.5l-1 7z" />{/if}
     </g>
   {/each}

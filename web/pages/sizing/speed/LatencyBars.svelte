@@ -24,13 +24,17 @@ const PARTS = ["disk", "quorum", "trip"] as const;
 
 <figure>
   {#each groups as { leader, latencies }, index (leader)}
-    <p class="whole" class:mt-8={index > 0}>
+    <p class={["whole", { "mt-8": index > 0 }]}>
       <b>{text.speed.leaderIn(sites[leader]!.name)}</b>
       {#if index > 0}<span class="muted">{text.speed.worstCase}</span>{/if}
     </p>
     {#each latencies as ms, site (site)}
-      {@const { fsyncMs } = description}
-      {@const parts = { disk: fsyncMs, quorum: latencies[leader]! - fsyncMs, trip: ms - latencies[leader]! }}
+      {const { fsyncMs } = $derived(description)}
+      {const parts = $derived({
+        disk: fsyncMs,
+        quorum: latencies[leader]! - fsyncMs,
+        trip: ms - latencies[leader]!,
+      })}
       <span class="sub break-anywhere">{text.answers.survival.clientsIn(sites[site]!.name)}</span>
       <span class="hstack">
         {#each PARTS.filter((part) => parts[part] > 0) as part (part)}

@@ -48,14 +48,14 @@ const link = $derived(leaders.length > 1 ? { href: `${guide}#leader`, text: text
     <table aria-label={answer.facts.members.title}>
       <thead>
         <tr>
-          {#each text.answers.speed.costHead as head, index (index)}<th scope="col" class:r={index > 0}>
+          {#each text.answers.speed.costHead as head, index (index)}<th scope="col" class={{ r: index > 0 }}>
               {head}
             </th>{/each}
         </tr>
       </thead>
       <tbody>
         {#each costRows(description, text.answers) as { isOwn, voters, placement, cells } (voters)}
-          <tr class:isOwn>
+          <tr class={{ isOwn }}>
             <th scope="row" class="size-md"><b class="ink-text">{voters}</b>&ensp;{placement}</th>
             {#each cells as cell, index (index)}<td class="r nowrap">{cell}</td>{/each}
           </tr>

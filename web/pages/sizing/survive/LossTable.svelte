@@ -68,12 +68,13 @@ function reveal(cell: HTMLElement): () => void {
     <td colspan={siteCount}></td>
   {:else if line.row.writes}
     {#each line.clients as service, site (site)}
-      {@const shown = serviceText(service, words)}
+      {const shown = $derived(serviceText(service, words))}
       <td>
         <span
-          class="cell"
-          class:down={service === "down"}
-          class:stop={service === "not-served" || service === "depends"}>
+          class={[
+            "cell",
+            { down: service === "down", stop: service === "not-served" || service === "depends" },
+          ]}>
           {isDense ? shown.replace(" ms", "") : shown}
         </span>
       </td>
@@ -84,7 +85,7 @@ function reveal(cell: HTMLElement): () => void {
   {#if !page.phone}<td>{line?.row.writes && line.pauseMs ? secondsRange(line.pauseMs) : ""}</td>{/if}
 {/snippet}
 
-<table class:isDense data-table aria-label={text.table.caption(tables.map(printPlacement).join(", "))}>
+<table class={{ isDense }} data-table aria-label={text.table.caption(tables.map(printPlacement).join(", "))}>
   <colgroup>
     <col class="labels" />
     {#each tables as { sites }, at (at)}
@@ -113,16 +114,16 @@ function reveal(cell: HTMLElement): () => void {
   </thead>
   <tbody>
     {#each longest.lines as { key, row, pauseMs }, index (key)}
-      {@const label =
-        key === "site+member" ? text.table.siteAndMember : lossLabel(row.loss, nameOf, words.tolerance)}
+      {const label = $derived(
+        key === "site+member" ? text.table.siteAndMember : lossLabel(row.loss, nameOf, words.tolerance),
+      )}
       {#if index > 2 && longest.lines[index - 1]!.row.loss.kind !== row.loss.kind}<tr
           class="gap"
           aria-hidden="true"></tr
         >{/if}
       <!-- The button takes the keyboard, and its clicks bubble to the row. -->
       <tr
-        class:selected={key === selected}
-        class:clickable={select}
+        class={{ selected: key === selected, clickable: select }}
         data-loss={key}
         onclick={() => select?.(key)}>
         <th scope="row" class="label">

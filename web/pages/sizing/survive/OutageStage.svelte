@@ -40,9 +40,9 @@ function latencyMsIn(site: number): number | null {
 
 <svg class="text-sm" viewBox="0 0 {STAGE_WIDTH} {height}" aria-hidden="true">
   {#each links as { a, b, path, x, y } (`${a}-${b}`)}
-    {@const isCut = !reaches(outage, a, b)}
+    {const isCut = $derived(!reaches(outage, a, b))}
     {#if sites.length <= 3 || isCut}
-      <path class="route" class:idle={isCut || isDown(a) || isDown(b)} d={path} />
+      <path class={["route", { idle: isCut || isDown(a) || isDown(b) }]} d={path} />
       {#if isCut}
         <circle class="badge" cx={x} cy={y} r="10" />
         <path class="cross" d="M{x - 4} {y - 4}l8 8m0 -8l-8 8" />
@@ -52,8 +52,8 @@ function latencyMsIn(site: number): number | null {
     {/if}
   {/each}
   {#each boxes as { x, y, width }, site (site)}
-    {@const ms = latencyMsIn(site)}
-    <rect class:down={isDown(site)} class:served={ms !== null} {x} {y} {width} height={BOX_HEIGHT} rx="12" />
+    {const ms = $derived(latencyMsIn(site))}
+    <rect class={{ down: isDown(site), served: ms !== null }} {x} {y} {width} height={BOX_HEIGHT} rx="12" />
     <text class="title bold" x={x + 14} y={y + 23}>{titleOf(sites[site]!.name)}</text>
     <text x={x + width / 2} y={y + BOX_HEIGHT - 14}>
       {#if ms !== null}{text.player.writesTake} <tspan class="bold">{printMs(ms)} ms</tspan>
@@ -61,8 +61,8 @@ function latencyMsIn(site: number): number | null {
     </text>
   {/each}
   {#each members as { x, y, radius, isLearner }, index (index)}
-    {@const { role, term } = discs[index] ?? { role: "follower", term: null }}
-    {@const hasRoom = radius >= 20}
+    {const { role, term } = $derived(discs[index] ?? { role: "follower" as const, term: null })}
+    {const hasRoom = $derived(radius >= 20)}
     <g class="t{(term ?? 0) % 6}" data-role={role} transform="translate({x} {y})">
       <DiscFace
         {radius}

@@ -141,11 +141,11 @@ async function openInWatch({ file }: OutageRecording): Promise<void> {
     <div class="hstack text-sm muted nowrap" role="img" aria-label={words.bars} title={words.bars}>
       {text.answers.tolerance.writes}&ensp;
       {#each recording?.steps ?? [] as { write, discs }, index (index)}
-        {@const term = write.latencyMs === null ? null : discs[write.leader!]!.term}
+        {const term = $derived(write.latencyMs === null ? null : discs[write.leader!]!.term)}
         {#if term !== null}
-          <i class="tick" class:ahead={index > at} style:color="var(--term-{term % 6})"></i>
+          <i class={["tick", { ahead: index > at }]} style:color="var(--term-{term % 6})"></i>
         {:else if index === recording?.failedAt}
-          <b class="gap hstack gap-8 ink-text" class:ahead={index > at}>
+          <b class={["gap hstack gap-8 ink-text", { ahead: index > at }]}>
             {row.writes ? words.pause : words.noQuorum}
           </b>
         {/if}

@@ -52,8 +52,7 @@ function toggleComparison(): void {
 {#snippet useButton(other: Description)}
   <button
     type="button"
-    class="btn multiline break-anywhere"
-    class:withdrawn={sizing.isComparing && error}
+    class={["btn multiline break-anywhere", { withdrawn: sizing.isComparing && error }]}
     onclick={() => sizing.use(other)}>
     {text.compare.use(printPlacement(other.placement))}
   </button>
@@ -70,7 +69,7 @@ function toggleComparison(): void {
     {#if sizing.isComparing}
       <div class="compared mt-20">
         {#if error}<p class="refusal warn break-anywhere">{page.text.reason(error)}</p>{/if}
-        <div class="vstack gap-24" class:withdrawn={error}>
+        <div class={["vstack gap-24", { withdrawn: error }]}>
           {#if compared && wide.current && sites.length + compared.placement.sites.length <= 7}
             <LossTable clusters={[description, compared]} {text} />
           {:else}
@@ -80,7 +79,7 @@ function toggleComparison(): void {
         </div>
       </div>
     {:else}
-      <div class="mt-20" class:isBeside>
+      <div class={["mt-20", { isBeside }]}>
         <div>
           <LossTable
             clusters={[description]}
@@ -94,11 +93,11 @@ function toggleComparison(): void {
       </div>
     {/if}
     {#if outage}<div class="mt-16"><FactText fact={outage} /></div>{/if}
-    <div class="suggestion hstack wrap gap-12 mt-16" class:isComparing={sizing.isComparing}>
+    <div class={["suggestion hstack wrap gap-12 mt-16", { isComparing: sizing.isComparing }]}>
       {#if sizing.isComparing}
         <label class="bold" for={id}>{text.compare.with}</label>
         <div class="other vstack gap-4"><PlacementInput {id} field="vs" /></div>
-        <p class="words sub" class:withdrawn={error}>
+        <p class={["words sub", { withdrawn: error }]}>
           {compared ? survivalAnswer(compared, text.answers).title : ""}
         </p>
         {#if compared}{@render useButton(compared)}{/if}

@@ -74,13 +74,11 @@ function select(size: number): void {
     </thead>
     <tbody>
       {#each figures as row (row.size)}
-        {@const { size } = row}
-        {@const { x, path } = plot.rows[size - 1]!}
+        {const { size } = $derived(row)}
+        {const { x, path } = $derived(plot.rows[size - 1]!)}
         <!-- The button takes the keyboard, and its clicks bubble to the row. -->
         <tr
-          class="size clickable"
-          class:muted={size % 2 === 0}
-          class:chosen={size === (own?.size ?? opened)}
+          class={["size clickable", { muted: size % 2 === 0, chosen: size === (own?.size ?? opened) }]}
           data-members={size}
           onclick={() => select(size)}>
           <th scope="row" class="members">
@@ -114,7 +112,7 @@ function select(size: number): void {
           <td class="wide text-sm" data-copies>
             <span class="marked"><Marks count={row.copyCount} kind="copy" />{row.copyCount}×</span>
           </td>
-          <td class="verdict text-sm" class:bold={row.isAdvised}>{row.verdict}</td>
+          <td class={["verdict text-sm", { bold: row.isAdvised }]}>{row.verdict}</td>
         </tr>
         {#if size === opened}
           <tr class="chosen" data-details={size}>

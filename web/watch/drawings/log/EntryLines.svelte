@@ -43,7 +43,7 @@ function stretchesOf(journey: Journey) {
   {#if width > 0}
     <svg class="t{term % 6}" {width} height={bottom + 14} aria-hidden="true" data-entry-lines>
       {#each rows as { name, journey, note }, at (name)}
-        {@const y = TOP + at * PITCH}
+        {const y = $derived(TOP + at * PITCH)}
         <text class="name" y={y + 12}>{name}</text>
         {#if journey === null}<text class="note" x={LEFT} y={y + 12}>{note}</text>{:else}
           {#each stretchesOf(journey) as { safety, x, long } (safety)}

@@ -28,19 +28,19 @@ const hasCommand = $derived(height >= TWO_LINES_HEIGHT_MIN);
     height={height - 2 * INSET}
     rx="3" />
   {#if termBox}
-    <path class="divider" class:on={isFilled} d="M{termBox.width} {INSET}V{height - INSET}" />
-    <text class="cell-op term-label" class:on={isFilled} x={termBox.width / 2 + INSET} y={height / 2 + 4}>
+    <path class={["divider", { on: isFilled }]} d="M{termBox.width} {INSET}V{height - INSET}" />
+    <text class={["cell-op term-label", { on: isFilled }]} x={termBox.width / 2 + INSET} y={height / 2 + 4}>
       {termBox.label}
     </text>
-    <text class="cell-term command" class:on={isFilled} x={(termBox.width + width) / 2} y={height / 2 + 4}>
+    <text class={["cell-term command", { on: isFilled }]} x={(termBox.width + width) / 2} y={height / 2 + 4}>
       {command}
     </text>
   {:else}
     {#if cell.safety === "applied"}<path class="cell-corner" d="M{width - 8} 1h7v7Z" />{/if}
-    <text class="cell-term" class:on={isFilled} x={width / 2} y={height / 2 + (hasCommand ? -2 : 4.5)}>
+    <text class={["cell-term", { on: isFilled }]} x={width / 2} y={height / 2 + (hasCommand ? -2 : 4.5)}>
       {cell.term}
     </text>
-    {#if hasCommand}<text class="cell-op" class:on={isFilled} x={width / 2} y={height / 2 + 11}>
+    {#if hasCommand}<text class={["cell-op", { on: isFilled }]} x={width / 2} y={height / 2 + 11}>
         {command}
       </text>{/if}
   {/if}

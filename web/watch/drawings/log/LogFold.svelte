@@ -48,9 +48,9 @@ const tornEdge = $derived(`l-4 ${(height - 2) / 6}l4 ${(height - 2) / 6}`.repeat
         height="3" />{/if}
   {/each}
   {#each words as word, line (line)}
-    {@const isTerm = kind === "fold" && line === 0 && word.length <= 3}
-    {@const shift = words.length === 1 ? 4.5 : [-1.5, 11][line]!}
-    <text class={isTerm ? "cell-term" : "cell-op"} class:on={isFilled} x={width / 2} y={height / 2 + shift}>
+    {const isTerm = $derived(kind === "fold" && line === 0 && word.length <= 3)}
+    {const shift = $derived(words.length === 1 ? 4.5 : [-1.5, 11][line]!)}
+    <text class={[isTerm ? "cell-term" : "cell-op", { on: isFilled }]} x={width / 2} y={height / 2 + shift}>
       {word}
     </text>
   {/each}

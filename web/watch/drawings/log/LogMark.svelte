@@ -22,11 +22,11 @@ const right = $derived(xOf(Infinity) - COLUMN_GAP);
     {#if line.hasLabel}<text class="lane-label" x={xOf(1)} y="17">{text.committedUpTo(line.index)}</text>{/if}
   </g>
 {:else}
-  {@const { kind, index } = line.conflict}
-  {@const label = text.conflict[kind](index)}
-  {@const x = xOf(index) - COLUMN_GAP / 2}
+  {const { kind, index } = $derived(line.conflict)}
+  {const label = $derived(text.conflict[kind](index))}
+  {const x = $derived(xOf(index) - COLUMN_GAP / 2)}
   <!-- The label begins at the pointer, or as far right as it fits. -->
-  {@const labelX = Math.max(2, Math.min(x - 5, right - wordWidth(label, 13)))}
+  {const labelX = $derived(Math.max(2, Math.min(x - 5, right - wordWidth(label, 13))))}
   <g data-conflict={index}>
     <path class="ink-fill" d="M{x - 1.5} -4h3v9h-3z" />
     <text class="lane-label" x={labelX} y="17">{label}</text>

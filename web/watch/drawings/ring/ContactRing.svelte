@@ -43,7 +43,7 @@ const beat = (node: SVGPathElement) =>
   });
 </script>
 
-<g class="rings" class:frozen={reading.isFrozen}>
+<g class={["rings", { frozen: reading.isFrozen }]}>
   {#each peers as { at, angle } (at)}
     <path
       class="contact"

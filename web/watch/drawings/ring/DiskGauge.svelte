@@ -34,8 +34,7 @@ const markLabel = $derived(isCommitted ? page.text.stage.gauge.committed : page.
   {/each}
   <path class="mark ink-line thick" d="M{markX} 0v{cellHeight + 8}" />
   <text
-    class="note"
-    class:done={isCommitted}
+    class={["note", { done: isCommitted }]}
     x={Math.max(markX, 32)}
     y={cellHeight + 21}
     text-anchor="middle">

@@ -29,8 +29,7 @@ const { width, height, fontSize } = $derived(chipSize(label || "  ", small));
   <rect class="knock" x={-width / 2} y={-height / 2} {width} {height} rx="3" />
   <rect class="cell {safety}" x={-width / 2} y={-height / 2} {width} {height} rx="3" />
   {#if label}<text
-      class="mono extra-bold text-middle"
-      class:on={safety === "committed" || safety === "applied"}
+      class={["mono extra-bold text-middle", { on: safety === "committed" || safety === "applied" }]}
       y={fontSize * 0.33}
       style:font-size="{fontSize}px">
       {label}

@@ -61,8 +61,7 @@ const badgePlace = $derived(badgeOf(place, layout));
     scale={k}
     places={layout.places} />{/if}
 {#if hasWord}<text
-    class="disc-number not-bold"
-    class:stopped
+    class={["disc-number not-bold", { stopped }]}
     x={place.x}
     y={round(place.y - 3.5 * k - 3)}
     text-anchor="middle"
@@ -70,8 +69,7 @@ const badgePlace = $derived(badgeOf(place, layout));
     {page.text.watch.term}{" "}
   </text>{/if}
 <text
-  class="disc-number"
-  class:stopped={stopped || term === null}
+  class={["disc-number", { stopped: stopped || term === null }]}
   x={place.x}
   y={round(place.y + (hasWord ? 15 : 7.4) * k)}
   text-anchor="middle"

@@ -32,7 +32,7 @@ const hand = (node: SVGPathElement) =>
   );
 </script>
 
-<g class="rings" class:frozen={reading.isFrozen}>
+<g class={["rings", { frozen: reading.isFrozen }]}>
   <circle class="timer-track" cx={place.x} cy={place.y} r={radius} stroke-width={4 * k} />
   <path class="timer-arc" stroke-width={4 * k} {@attach hand} />
   <path class="timer-strike" d={tickPath(place, radius, TWELVE_O_CLOCK, 4.5 * k)} />

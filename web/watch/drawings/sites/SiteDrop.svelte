@@ -34,7 +34,7 @@ const box = $derived(
 {#if placement}
   <g class="size-sm click-through" data-drop>
     <rect
-      class:fresh={!target}
+      class={{ fresh: !target }}
       x={box.left}
       y={box.top}
       width={box.right - box.left}

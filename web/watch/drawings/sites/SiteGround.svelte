@@ -78,10 +78,7 @@ function opens(target: SiteTarget) {
 {/each}
 {#each marks.boxes as { area: { name, left, top, right, bottom }, isDown, isHolding } (name)}
   <rect
-    class="site"
-    class:wet={isHolding}
-    class:split={marks.isSplit && isHolding}
-    class:down={isDown}
+    class={["site", { wet: isHolding, split: marks.isSplit && isHolding, down: isDown }]}
     x={left}
     y={top}
     width={right - left}
@@ -89,8 +86,8 @@ function opens(target: SiteTarget) {
     rx={isFlat ? 8 : 14} />
 {/each}
 {#each marks.trunks as trunk, at (at)}
-  {@const target = { a: trunk.a.name, b: trunk.b.name }}
-  {@const path = segmentPath(trunk)}
+  {const target = $derived({ a: trunk.a.name, b: trunk.b.name })}
+  {const path = $derived(segmentPath(trunk))}
   {#if trunk.isWet}<path class="channel" d={path} stroke-width={2 * trunk.reach} />{/if}
   <g
     class="control"
@@ -98,7 +95,7 @@ function opens(target: SiteTarget) {
     data-trunk="{target.a} {target.b}"
     data-cut={trunk.wall !== null}
     {...opens(target)}>
-    <path class="trunk" class:dead={trunk.isDead} d={path} />
+    <path class={["trunk", { dead: trunk.isDead }]} d={path} />
     <path class="hit" d={path} />
     {#if trunk.wall}<CutWall wall={trunk.wall} width={11} />{/if}
   </g>
@@ -109,8 +106,8 @@ function opens(target: SiteTarget) {
     cy={y}
     r={layout.discRadius + 15 * layout.scale} />{/each}
 {#each marks.boxes as { area: box, isDown } (box.name)}
-  {@const y = box.top + layout.headHeight / 2 + 2}
-  {@const width = box.right - box.left}
+  {const y = $derived(box.top + layout.headHeight / 2 + 2)}
+  {const width = $derived(box.right - box.left)}
   <g
     class="control"
     aria-label={isDown ? `${text.site(box.name)}, ${text.down}` : text.site(box.name)}

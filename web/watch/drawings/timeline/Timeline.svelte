@@ -132,13 +132,13 @@ function release(): void {
   onpointercancel={letGo}>
   <svg {width} height={HEIGHT} viewBox="{-EDGE} 0 {Math.max(width, 1)} {HEIGHT}" aria-hidden="true">
     {#each bandsOf(segments, current) as band, place (place)}
-      {@const at = band.last}
-      {@const chapter = chapters[at]}
-      {@const segment = segments[at]!}
-      {@const { x } = segments[band.first]!}
-      {@const width = segment.x + segment.width - x}
-      {@const gap = (segments[at + 1]?.x ?? 0) - x - width}
-      <g class:ahead={at > current} data-segment={at + 1}>
+      {const at = $derived(band.last)}
+      {const chapter = $derived(chapters[at])}
+      {const segment = $derived(segments[at]!)}
+      {const { x } = $derived(segments[band.first]!)}
+      {const width = $derived(segment.x + segment.width - x)}
+      {const gap = $derived((segments[at + 1]?.x ?? 0) - x - width)}
+      <g class={{ ahead: at > current }} data-segment={at + 1}>
         {#if chapter && band.first === at}<title>
             {page.text.time.chapter(at + 1, more.titleOf(chapter))}
           </title>{/if}
@@ -157,9 +157,9 @@ function release(): void {
           <rect class="outline" x={x - 2} y={Y - 7.5} width={width + 4} height="15" rx="4.5" />
         {/if}
         {#if hasChoice && (at === current || numbersAll)}
-          {@const isLast = at === segments.length - 1 && at >= 9}
+          {const isLast = $derived(at === segments.length - 1 && at >= 9)}
           <text
-            class:current={at === current}
+            class={{ current: at === current }}
             x={isLast ? x + width - 4 : x + 3}
             y={Y - 12}
             text-anchor={isLast ? "end" : null}>
@@ -180,7 +180,7 @@ function release(): void {
       <path class="needle" d="M0 4V{HEIGHT - 2}" /><path class="accent-fill" d="M-5 1h10v6l-5 4l-5-4z" />
     </g>
     {#if more.violationMs !== undefined}
-      {@const x = xOf(more.violationMs)}
+      {const x = $derived(xOf(more.violationMs))}
       <circle class="broken" cx={x} cy={Y} r="7" />
       <text class="bang chart-label text-middle" {x} y={Y + 4}>!</text>
     {/if}

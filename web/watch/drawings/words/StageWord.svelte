@@ -23,7 +23,7 @@ const rows = $derived.by(() => {
 </script>
 
 <g
-  class:removed={kind === "name" && detail === "removed"}
+  class={{ removed: kind === "name" && detail === "removed" }}
   data-word={kind}
   data-request={kind === "request" ? detail : undefined}
   data-label={kind === "message" ? detail : undefined}
@@ -44,9 +44,10 @@ const rows = $derived.by(() => {
         height={row.height - 1}
         rx="4" />{/if}
     <text
-      class={CLASSES[row.style]}
-      class:member-name={kind === "name"}
-      class:halo={!hasFrame && row.style !== "sign" && kind !== "site"}
+      class={[
+        CLASSES[row.style],
+        { "member-name": kind === "name", halo: !hasFrame && row.style !== "sign" && kind !== "site" },
+      ]}
       {x}
       y={row.y}
       font-size={row.fontSize}>

@@ -162,10 +162,10 @@ function noteScroll({
 </script>
 
 {#snippet item(series: readonly Line[], isHidden: boolean)}
-  {@const line = series[0]!}
-  {@const isShown = line.id === openedId}
+  {const line = $derived(series[0]!)}
+  {const isShown = $derived(line.id === openedId)}
   <li data-line={line.id} data-outcome={line.outcome.kind} data-open={line.isOpen} hidden={isHidden}>
-    <p class="row relative" class:later={line.atMs > shownMs}>
+    <p class={["row relative", { later: line.atMs > shownMs }]}>
       <span id="{uid}-{line.id}">
         <RichText rich={series.length > 1 ? words.series(series, names) : words.line(line, names)} />
       </span>
@@ -204,15 +204,19 @@ function noteScroll({
           {words.labels.moreRequests(row.foldedCount)}
         </button>
       {:else}
-        {@const shown = shownLines(row)}
-        {@const hiddenCount = shown
-          ? standing(row.sections.flatMap(({ lines }) => lines)).length - standing(shown).length
-          : 0}
+        {const shown = $derived(shownLines(row))}
+        {const hiddenCount = $derived(
+          shown ? standing(row.sections.flatMap(({ lines }) => lines)).length - standing(shown).length : 0,
+        )}
         <div
-          class="chapter"
-          class:current={row.at === current}
-          class:marked={row.at === current && chapters.length > 1}
-          class:ahead={row.at > current}
+          class={[
+            "chapter",
+            {
+              current: row.at === current,
+              marked: row.at === current && chapters.length > 1,
+              ahead: row.at > current,
+            },
+          ]}
           data-section={row.act === null ? row.sections[0]!.heading.kind : "act"}>
           <p class="row heading">
             <button
@@ -246,8 +250,7 @@ function noteScroll({
             {#each row.sections as section (section.id)}
               {#if row.act !== null || section.id !== row.id}
                 <li
-                  class="row muted"
-                  class:later={section.atMs > shownMs || section.id > last!.id}
+                  class={["row muted", { later: section.atMs > shownMs || section.id > last!.id }]}
                   hidden={shown !== null}>
                   <span>{title(section)} <FateMark {section} {shownMs} {words} /></span>
                 </li>

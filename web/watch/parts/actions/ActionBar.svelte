@@ -56,8 +56,7 @@ const crashLabel = $derived.by(() => {
 {#snippet choices(kind: "write" | "read" | "crash", isPrimary = false)}
   <button
     type="button"
-    class="btn arrow"
-    class:primary={isPrimary}
+    class={["btn arrow", { primary: isPrimary }]}
     aria-haspopup="menu"
     aria-label={text.choices[kind]}
     title={text.choices[kind]}
@@ -68,11 +67,10 @@ const crashLabel = $derived.by(() => {
 
 <div class="actions on-panel" role="group" aria-label={text.actions} bind:clientWidth={width}>
   <div
-    class="buttons"
-    class:compact={isCompact && !hasTwoRows}
-    class:two-rows={hasTwoRows}
-    class:tight={width < 350}
-    class:real={isReal}>
+    class={[
+      "buttons",
+      { compact: isCompact && !hasTwoRows, "two-rows": hasTwoRows, tight: width < 350, real: isReal },
+    ]}>
     <span class="write">
       <button type="button" class="btn" data-tool="write" onclick={() => page.act(clients.own.writeNext())}>
         {text.write(`${SHOWN_KEY}=${nextValue}`)}
@@ -86,10 +84,9 @@ const crashLabel = $derived.by(() => {
     {#if canCrash}<span class="crash">
         <button
           type="button"
-          class="btn"
+          class={["btn", { primary: !isBroken && (hasLeader || down.length > 0) }]}
           data-tool="crash"
           data-once
-          class:primary={!isBroken && (hasLeader || down.length > 0)}
           aria-disabled={!hasLeader && down.length === 0}
           onclick={crashOrRecover}>
           {crashLabel}
@@ -109,9 +106,8 @@ const crashLabel = $derived.by(() => {
       <span class="timing">
         <button
           type="button"
-          class="btn relative"
+          class={["btn relative", { changed: isTimingChanged }]}
           data-tool="timing"
-          class:changed={isTimingChanged}
           aria-label={isTimingChanged ? text.timingChanged : text.timing}
           aria-expanded={panels.timingOpen}
           onclick={() => (panels.timingOpen ? panels.closeTiming() : panels.showTiming())}>
@@ -122,9 +118,8 @@ const crashLabel = $derived.by(() => {
     <span class="heal">
       <button
         type="button"
-        class="btn"
+        class={["btn", { primary: isBroken }]}
         data-tool="heal"
-        class:primary={isBroken}
         aria-disabled={!isBroken}
         aria-label={text.heal}
         onclick={() => isBroken && page.act(operator.act({ kind: "heal" }))}>

@@ -259,7 +259,7 @@ function move(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
 {/snippet}
 
 {#if panels.menu?.kind === "placement"}
-  {@const { x, y } = panels.menu}
+  {const { x, y } = $derived(panels.menu)}
   <Lazy load={() => import("./PlacementMenu.svelte")} onclose={() => panels.closeMenu()}>
     {#snippet children(PlacementMenu)}<PlacementMenu {x} {y} />{/snippet}
   </Lazy>

@@ -24,7 +24,7 @@ const text = $derived(settings.language === "zh" ? helpZh : helpEn);
     <IconButton icon="close" label={text.close} onclick={() => panels.toggleHelp(false)} />
   </div>
   {#if !settings.singleKeys}<p class="sub text-xs">{text.singleWhy}</p>{/if}
-  <div class="groups" class:off={!settings.singleKeys}>
+  <div class={["groups", { off: !settings.singleKeys }]}>
     {#each text.groups as group (group.title)}
       <section class="mb-12">
         <h3 class="text-sm mb-6 sub">{group.title}</h3>

@@ -58,8 +58,7 @@ function open({ currentTarget }: { currentTarget: Element }): void {
     </button>{/if}
   <button
     type="button"
-    class="size hstack gap-4 sub"
-    class:alone={placement !== null}
+    class={["size hstack gap-4 sub", { alone: placement !== null }]}
     title={text.sites}
     aria-haspopup="dialog"
     data-placement

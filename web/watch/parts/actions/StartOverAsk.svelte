@@ -27,9 +27,9 @@ const consequence = $derived.by(() => {
 </script>
 
 {#if proposal.pending}
-  {@const { plan, why } = proposal.pending}
-  {@const sentences = [why?.(), questionFor(plan), consequence].filter(Boolean)}
-  {@const question = sentences.join(page.language === "zh" ? "" : " ")}
+  {const { plan, why } = $derived(proposal.pending)}
+  {const sentences = $derived([why?.(), questionFor(plan), consequence].filter(Boolean))}
+  {const question = $derived(sentences.join(page.language === "zh" ? "" : " "))}
   <div
     class="hstack wrap gap-8 banner pack-end"
     role="alertdialog"

@@ -169,8 +169,7 @@ const verdictText = $derived.by(() => {
     <span class="grow"></span>
     {#if verdict}
       <b
-        class="verdict"
-        class:violation-text={marked.size > 0}
+        class={["verdict", { "violation-text": marked.size > 0 }]}
         data-verdict={verdict.kind}
         aria-busy={load.running}
         {@attach announcedOnChange}>

@@ -76,8 +76,7 @@ function applyChange(): void {
   </label>
   <button
     type="button"
-    class="btn sm"
-    class:primary={!load.running}
+    class={["btn sm", { primary: !load.running }]}
     data-load={load.running}
     onclick={toggle}>
     {load.running ? text.stop : text.start}

@@ -32,7 +32,7 @@ function comesIntoView(pane: HTMLElement): void {
 }
 </script>
 
-<div class="drawer region ruled-strong on-panel" class:pair={open.length > 1}>
+<div class={["drawer region ruled-strong on-panel", { pair: open.length > 1 }]}>
   {#each open as name (name)}
     <section
       class="pane {name} region"

@@ -92,7 +92,7 @@ const rows = $derived.by(() => {
       </thead>
       <tbody>
         {#each rows as row (row.event.number)}
-          <tr class:sub={!row.isNotable} data-event={row.event.event.kind}>
+          <tr class={{ sub: !row.isNotable }} data-event={row.event.event.kind}>
             <td class="mono at nowrap">
               <button type="button" title={text.jump} onclick={() => page.act(player.seek(row.event.atMs))}>
                 {(row.event.atMs / 1000).toFixed(3)} s

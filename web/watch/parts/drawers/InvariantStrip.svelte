@@ -18,8 +18,7 @@ let open = $state(false);
 <span class="strip no-shrink relative">
   <button
     type="button"
-    class="hstack inline gap-6 sub"
-    class:broken={proof.broken}
+    class={["hstack inline gap-6 sub", { broken: proof.broken }]}
     disabled={names.length === 0}
     aria-haspopup="dialog"
     aria-expanded={open}
@@ -48,7 +47,7 @@ let open = $state(false);
     <Popover class="float" label={text.proof} onclose={() => (open = false)}>
       <ul class="plain-list vstack gap-6 nowrap" aria-label={text.proof}>
         {#each names as name (name)}
-          <li class:broken={proof.broken?.invariant === name}>
+          <li class={{ broken: proof.broken?.invariant === name }}>
             {proof.broken?.invariant === name ? "!" : "✓"}
             {text.invariants[name]}
           </li>

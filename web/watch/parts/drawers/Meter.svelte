@@ -67,8 +67,7 @@ const short = (amount: number) =>
           {/each}
           {#if ghost}<path class="line ghost ink-line" d={curveOf(ghost.series)} />{/if}
           {#each lines as { name, dashed, series } (name)}<path
-              class="line ink-line"
-              class:dashed
+              class={["line ink-line", { dashed }]}
               d={curveOf(series)} />{/each}
           {#if outages.length > 0 && outageWord !== ""}<text
               class="axis halo"

@@ -31,8 +31,7 @@ const path = $derived(
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
 <g
-  class="op {op.operation.outcome}"
-  class:broken
+  class={["op", op.operation.outcome, { broken }]}
   data-outcome={op.operation.outcome}
   role="img"
   aria-label={title}

@@ -99,11 +99,7 @@ function open(): void {
   {/if}
 {/snippet}
 
-<div
-  class="headline hstack align-top"
-  class:wide={isWide}
-  class:sides={!step && lines.length > 1}
-  data-headline>
+<div class={["headline hstack align-top", { wide: isWide, sides: !step && lines.length > 1 }]} data-headline>
   <div class="rows fitted sub grow can-shrink" bind:this={box} {@attach fitsRows((cut) => (isCut = cut))}>
     <h2 class="caption phrases break-anywhere" tabindex="-1" data-step={step ? "" : undefined}>
       {@render title()}

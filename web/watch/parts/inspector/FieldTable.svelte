@@ -28,8 +28,7 @@ const shown = (value: FieldValue): string =>
   {#each fields as field (field.name)}
     <button
       type="button"
-      class="columns gap-6 size-xs"
-      class:chosen={chosen === field.name}
+      class={["columns gap-6 size-xs", { chosen: chosen === field.name }]}
       aria-pressed={chosen === field.name}
       onclick={() => onchoose(field.name)}
       onpointerenter={() => onchoose(field.name)}>

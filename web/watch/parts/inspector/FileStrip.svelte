@@ -49,15 +49,17 @@ function move(event: KeyboardEvent): void {
   onkeydown={move}>
   {#if hidden > 0}<span class="small-label">{text.hidden(hidden)}</span>{/if}
   {#each shown as record, at (record.key)}
-    {@const kind = record.header?.kind ?? "none"}
-    {@const entry = kind.startsWith("entry")}
-    {@const isTabStop = selected === null ? at === shown.length - 1 : selected === record.key}
-    {@const label = text.recordLabel({
-      kind,
-      index: record.header?.index ?? 0,
-      label: record.label,
-      torn: record.state === "cut",
-    })}
+    {const kind = $derived(record.header?.kind ?? "none")}
+    {const entry = $derived(kind.startsWith("entry"))}
+    {const isTabStop = $derived(selected === null ? at === shown.length - 1 : selected === record.key)}
+    {const label = $derived(
+      text.recordLabel({
+        kind,
+        index: record.header?.index ?? 0,
+        label: record.label,
+        torn: record.state === "cut",
+      }),
+    )}
     <button
       type="button"
       role="option"

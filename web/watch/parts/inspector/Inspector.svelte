@@ -34,8 +34,10 @@ function openMenu({ currentTarget }: { currentTarget: Element }): void {
 
 <aside class="inspector flex-column" aria-label={text.label} {@attach closedByEscape(closeLast)}>
   {#if member}
-    {@const role = problem === null ? roleWordOf(display.frame, member, page.text) : page.text.stage[problem]}
-    {@const faults = faultTexts(display.frame, member, page.text.stage)}
+    {const role = $derived(
+      problem === null ? roleWordOf(display.frame, member, page.text) : page.text.stage[problem],
+    )}
+    {const faults = $derived(faultTexts(display.frame, member, page.text.stage))}
     <div class="head hstack gap-8">
       <svg class="no-shrink" width="30" height="30" aria-hidden="true">
         <SmallDisc disc={discOf(member)} x={15} y={15} radius={12} />

@@ -98,8 +98,7 @@ function get(): void {
   </label>
 </form>
 <p
-  class="answer break-anywhere"
-  class:warn={client.kind === "failed" || emptyKey}
+  class={["answer break-anywhere", { warn: client.kind === "failed" || emptyKey }]}
   {@attach (emptyKey || client.kind === "failed") && announced}
   data-answer={client.kind}>
   {answer}

@@ -19,7 +19,7 @@ const heard = $derived(
 </script>
 
 <ul class="plain-list hstack stretch gap-4 mt-8" aria-label={page.text.inspector.heard}>
-  {#each heard as one (one.name)}<li class="size-xs muted text-center" class:on={one.on}>
+  {#each heard as one (one.name)}<li class={["size-xs muted text-center", { on: one.on }]}>
       {one.name.replace("infra", "")}
     </li>{/each}
 </ul>

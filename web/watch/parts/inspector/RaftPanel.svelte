@@ -36,7 +36,7 @@ const others = $derived(
       <QuorumCheck {member} />
     </section>
   {/if}
-  <section class="panel-section" class:first={view.role !== "leader" || gone}>
+  <section class={["panel-section", { first: view.role !== "leader" || gone }]}>
     <h3 class="h3">{text.survives}</h3>
     <dl class="dl">
       <dt>{text.term}</dt>
@@ -80,7 +80,7 @@ const others = $derived(
           </thead>
           <tbody>
             {#each peers as peer (peer.peer)}
-              <tr class:sub={!peer.recentActive}>
+              <tr class={{ sub: !peer.recentActive }}>
                 <td><b>{memberNameOf(display.frame, peer.peer)}</b></td><td>{text.modes[peer.state]}</td><td
                   class="r">
                   {peer.match}

@@ -48,12 +48,13 @@ function noteOf(row: HexRow): string {
       {#each runsOf(row) as run, at (at)}
         <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
         <span
-          class="run hstack stretch gap-4"
-          class:chosen={run.field !== null && run.field.name === chosen}
-          class:body={run.field === null}
+          class={[
+            "run hstack stretch gap-4",
+            { chosen: run.field !== null && run.field.name === chosen, body: run.field === null },
+          ]}
           onclick={() => run.field && onchoose(run.field.name)}>
           {#each run.bytes as byte, place (place)}
-            {#if byte === null}<i></i>{:else}<b class:muted={byte === 0}>{hexByte(byte)}</b>{/if}
+            {#if byte === null}<i></i>{:else}<b class={{ muted: byte === 0 }}>{hexByte(byte)}</b>{/if}
           {/each}
         </span>
       {/each}

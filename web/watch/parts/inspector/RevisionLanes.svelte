@@ -34,12 +34,12 @@ const lineX = $derived(x(applied - (picture.revisions[0] ?? 0)) + COLUMN / 2);
   <svg {width} {height} viewBox="0 0 {width} {height}" role="img" aria-label={text.lanes}>
     <text class="axis" x="0" y="14">{text.keyHead}</text>
     {#each picture.revisions as revision, column (revision)}
-      <text class="axis" class:here={revision === applied} x={x(column)} y="14" text-anchor="middle">
+      <text class={["axis", { here: revision === applied }]} x={x(column)} y="14" text-anchor="middle">
         {revision}
       </text>
     {/each}
     {#each picture.lanes as lane, row (lane.key)}
-      {@const y = 24 + row * ROW}
+      {const y = $derived(24 + row * ROW)}
       {#if lane.key === selected}<rect
           class="wash-fill"
           x="-4"
@@ -52,8 +52,8 @@ const lineX = $derived(x(applied - (picture.revisions[0] ?? 0)) + COLUMN / 2);
           class="life"
           d="M{Math.max(x(life.from), NAME_WIDTH)} {y + ROW / 2}H{x(life.to) - COLUMN / 2}" />{/each}
       {#each lane.cells as { version, column } (version.revision)}
-        {@const term = termOf(version.revision)}
-        {@const half = 10}
+        {const term = $derived(termOf(version.revision))}
+        {const half = $derived(10)}
         <g class={term === undefined ? "" : `t${term % 6}`}>
           <title>
             {text.versionTitle({
@@ -74,8 +74,7 @@ const lineX = $derived(x(applied - (picture.revisions[0] ?? 0)) + COLUMN / 2);
               height={ROW - 8}
               rx="3" />
             <text
-              class="cell-op"
-              class:on={term !== undefined}
+              class={["cell-op", { on: term !== undefined }]}
               x={x(column)}
               y={y + ROW / 2 + 4}
               text-anchor="middle">

@@ -97,12 +97,12 @@ function followsCrashButton(button: HTMLElement): void {
 </div>
 
 {#if explained && right && left && leaderPlace}
-  {@const mid = {
+  {const mid = $derived({
     x: leaderPlace.x + (right.place.x - leaderPlace.x) * 0.47,
     y: leaderPlace.y + (right.place.y - leaderPlace.y) * 0.47,
-  }}
-  {@const topLeads = leaderPlace.y < layout.centre.y}
-  {@const lowLeft = left.place.x < layout.centre.x - r}
+  })}
+  {const topLeads = $derived(leaderPlace.y < layout.centre.y)}
+  {const lowLeft = $derived(left.place.x < layout.centre.x - r)}
   <svg class="notes" aria-hidden="true">
     {#if topLeads}
       <path
@@ -124,7 +124,7 @@ function followsCrashButton(button: HTMLElement): void {
       )}
     {/if}
     {#if lowLeft}
-      {@const y = Math.max(left.place.y + r * 1.15, noteYMin)}
+      {const y = $derived(Math.max(left.place.y + r * 1.15, noteYMin))}
       <circle cx={left.place.x - r * 0.6} cy={left.place.y + r * 0.3} r="2.6" fill="var(--ink)" />
       <path
         class="lead-line dark"
@@ -138,7 +138,7 @@ function followsCrashButton(button: HTMLElement): void {
 
 {#snippet note(x: number, y: number, anchorAt: "start" | "end", lines: readonly string[])}
   <text {x} {y} text-anchor={anchorAt}>
-    {#each lines as line, index (index)}<tspan class:first={index === 0} {x} dy={index === 0 ? 0 : 19}>
+    {#each lines as line, index (index)}<tspan class={{ first: index === 0 }} {x} dy={index === 0 ? 0 : 19}>
         {line}
       </tspan>{/each}
   </text>
@@ -151,9 +151,7 @@ function followsCrashButton(button: HTMLElement): void {
         d="M{round(anchor.x + r + 20)} {round(anchor.y - 14)}L{round(place.x)} {round(place.y + 26)}" />
     </svg>{/if}
   <div
-    class="cta"
-    class:below
-    class:tight
+    class={["cta", { below, tight }]}
     style:--room="{width - place.x}px"
     style:left="{place.x}px"
     style:top="{place.y}px">

@@ -40,14 +40,14 @@ const line = $derived.by((): Rich => {
 });
 </script>
 
-<h2 class="phrases extra-bold balanced" class:isSmall>
+<h2 class={["phrases extra-bold balanced", { isSmall }]}>
   {#each headline as part, index (index)}{#if index > 0}<br />{/if}<RichText rich={[part]} />{/each}
 </h2>
-<p class="phrases sub mt-16" class:isSmall>
+<p class={["phrases sub mt-16", { isSmall }]}>
   <RichText rich={line} />
 </p>
 {#if display.frame.clock.paused}
-  <p class="paused sub mt-16" class:isSmall>
+  <p class={["paused sub mt-16", { isSmall }]}>
     <span class="chip dark">{page.text.stage.paused}</span>
     <button type="button" class="btn sm" onclick={() => player.resume()}>
       {page.text.stage.resume}
@@ -57,7 +57,7 @@ const line = $derived.by((): Rich => {
 {#if run.phase === "after"}
   <NextSteps />
 {:else}
-  <p class="skip sub mt-16 hstack wrap" class:isSmall>
+  <p class={["skip sub mt-16 hstack wrap", { isSmall }]}>
     <button class="quiet-link" type="button" onclick={() => run.leave()}>{text.skip}</button>
     {#if run.phase === "before"}<button
         class="quiet-link"

@@ -38,9 +38,9 @@ const words: Partial<Record<Mark, string>> = $derived({
     <DiscFace radius={9.5} outline={role === "paused" ? "follower" : role} isThin />
     <RoleBadge {role} x={11} y={-5} scale={0.7} />
   {:else if mark === "term" || mark === "unheard"}
-    {@const isUnheard = mark === "unheard"}
+    {const isUnheard = $derived(mark === "unheard")}
     <DiscFace radius={10.5} outline={isUnheard ? "unheard" : "follower"} {isUnheard} isThin />
-    <text class="disc-number text-middle" class:stopped={isUnheard} y="4.5" font-size="13">
+    <text class={["disc-number text-middle", { stopped: isUnheard }]} y="4.5" font-size="13">
       {isUnheard ? "?" : 2}
     </text>
   {:else if mark === "timer"}
@@ -60,7 +60,7 @@ const words: Partial<Record<Mark, string>> = $derived({
       <VoteDot mark={vote} x={10.5 * (at - 2)} y={0} radius={4} />
     {/each}
   {:else if mark === "quorum" || mark === "minority"}
-    {@const kind = mark === "quorum" ? "water" : "shore"}
+    {const kind = $derived(mark === "quorum" ? "water" : "shore")}
     <path class="{kind}-line" d="M-12 0H12" stroke-width="22" />
     <path class="{kind}-fill" d="M-12 0H12" stroke-width="20" />
   {:else if mark === "cut"}
@@ -82,7 +82,7 @@ const words: Partial<Record<Mark, string>> = $derived({
     <rect class="cell {safety}" x="-14" y="-11" width="28" height="22" rx="3" />
     {#if safety === "applied"}<path class="cell-corner" d="M7 -11h7v7Z" />{/if}
   {:else if mark === "fold" || mark === "setup" || mark === "snapshotBar"}
-    {@const count = mark === "fold" ? 5 : 1}
+    {const count = $derived(mark === "fold" ? 5 : 1)}
     <g transform="translate(-21 -12)">
       <LogFold
         fold={{ kind: FOLDS[mark], count, isPartial: false, terms: [2], safety: "committed" }}

@@ -48,7 +48,7 @@ function pressByKey(event: KeyboardEvent): void {
 
 <g class="text-middle" aria-hidden="true">
   <text class="axis" x={width / 2} y="14">{heading}</text>
-  {#if disks}<text class="axis" class:quorum={disks.isQuorum} x={width / 2} y="29">{count}</text>{/if}
+  {#if disks}<text class={["axis", { quorum: disks.isQuorum }]} x={width / 2} y="29">{count}</text>{/if}
 </g>
 {#if onpress}
   <rect

@@ -49,7 +49,7 @@ $effect(() => {
     </h2>
     <IconButton icon="close" label={text.close} size={14} onclick={() => selection.follow(null)} />
   </div>
-  <p class="command" class:mono={command.kind === "put"}>{describeCommand(command, page.text.matrix)}</p>
+  <p class={["command", { mono: command.kind === "put" }]}>{describeCommand(command, page.text.matrix)}</p>
   {#if note}<p class="sub">{note}</p>{/if}
   {#if display.isReal}<EntryCopies {entry} />{:else}<EntryHistory {entry} />{/if}
 </section>

@@ -47,7 +47,7 @@ const nameFit = $derived(
     {page.text.matrix.older}
   </text>{/if}
 {#if row.slots === null}
-  {@const width = layout.width - cellsX}
+  {const width = $derived(layout.width - cellsX)}
   <ReportedRow
     log={row.report ?? { words: [page.text.matrix.unreported], beyond: null }}
     x={cellsX}
@@ -61,7 +61,7 @@ const nameFit = $derived(
     <!-- With the keyboard, the column's header does the same. -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
     <g
-      class:clickable={slot.kind !== "empty"}
+      class={{ clickable: slot.kind !== "empty" }}
       transform="translate({cellsX + slot.column.x} 0)"
       onclick={() => onpress(slot.column, slot.kind === "entry" ? slot.cell : undefined)}>
       <LogSlot

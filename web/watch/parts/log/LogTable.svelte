@@ -31,10 +31,10 @@ const columns = $derived(picture.columns.filter(({ kind }) => kind !== "free"));
           <th scope="row">{name}{isOlder ? ` (${text.olderReport})` : ""}</th>
           {#if slots === null}<td colspan={columns.length}>{report?.words[0] ?? text.unreported}</td>{/if}
           {#each withOneSnapshot(slots?.slice(0, columns.length) ?? []) as slot, at (at)}
-            {@const span = columns.filter(
-              ({ last }) => slot.column.first <= last && last <= slot.column.last,
+            {const span = $derived(
+              columns.filter(({ last }) => slot.column.first <= last && last <= slot.column.last),
             )}
-            {@const isNext = progress?.isRepair && progress.next === slot.column.first}
+            {const isNext = $derived(progress?.isRepair && progress.next === slot.column.first)}
             <td colspan={span.length}>{describeSlot(slot, text)}{isNext ? ` (${text.next})` : ""}</td>
           {/each}
         </tr>

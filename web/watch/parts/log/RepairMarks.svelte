@@ -30,8 +30,8 @@ const edgeOf = (index: LogIndex) => xOf(index) - COLUMN_GAP / 2;
       rx="5" />
   {/if}
   {#if progress?.isRepair}
-    {@const slot = row.slots?.find(({ column }) => column.first === progress.next)}
-    {@const x = Math.min(xOf(progress.next), xOf(Infinity) - width)}
+    {const slot = $derived(row.slots?.find(({ column }) => column.first === progress.next))}
+    {const x = $derived(Math.min(xOf(progress.next), xOf(Infinity) - width))}
     <g data-next={progress.next}>
       <path class="ink-fill" d="M{edgeOf(progress.next)} {height - 5}l6 8h-12z" />
       <!-- Above the cell, if that holds something. -->

@@ -52,8 +52,8 @@ $effect(() => {
 </script>
 
 {#each drawn as { cell, text, column } (`${cell.index} ${cell.term}`)}
-  {@const size = cellSize(column, height)}
-  {@const command = fitLabel(text, Math.floor(size.width / wordWidth("x", CELL_FONT_SIZE)))}
+  {const size = $derived(cellSize(column, height))}
+  {const command = $derived(fitLabel(text, Math.floor(size.width / wordWidth("x", CELL_FONT_SIZE))))}
   <g
     class="replaced click-through"
     transform="translate({xOf(cell.index)} 0)"

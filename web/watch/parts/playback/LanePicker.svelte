@@ -22,14 +22,14 @@ const other = $derived(
 {#if isBrief ? player.runs.beside : player.runs.lanes.length > 1}
   <div class="lanes hstack gap-2" role="group" aria-label={text.lanes}>
     {#each isBrief ? [] : player.runs.lanes as lane (lane.id)}
-      {@const origin =
+      {const origin = $derived(
         lane.parent === null
           ? text.lane(lane.id + 1)
-          : text.laneFrom(lane.id + 1, lane.parent.id + 1, seconds(lane.branchedAtMs))}
+          : text.laneFrom(lane.id + 1, lane.parent.id + 1, seconds(lane.branchedAtMs)),
+      )}
       <button
         type="button"
-        class="chip"
-        class:dark={lane === player.lane}
+        class={["chip", { dark: lane === player.lane }]}
         aria-pressed={lane === player.lane}
         title={origin}
         data-lane={lane.letter}

@@ -33,7 +33,7 @@ function choose(event: Event & { currentTarget: HTMLSelectElement }): void {
     <option value="auto">{text.auto}</option>
     {#each stops as stop (stop)}<option value={String(stop)}>{written(stop)}</option>{/each}
   </select>
-  <b class="now small-label" class:chosen={!isAutoSpeed}>{shown}</b>
+  <b class={["now small-label", { chosen: !isAutoSpeed }]}>{shown}</b>
 </div>
 
 <style>

@@ -12,7 +12,7 @@ const runs = $derived(page.text.runs);
 const paused = $derived(display.frame.clock.paused);
 </script>
 
-<div class="transport hstack gap-2" class:large role="group" aria-label={text.label}>
+<div class={["transport hstack gap-2", { large }]} role="group" aria-label={text.label}>
   {#if hasSteps}
     <IconButton
       icon="back"

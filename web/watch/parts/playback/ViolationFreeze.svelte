@@ -59,7 +59,7 @@ const { outcome } = $derived(stageLock.overlay);
     <h3 class="text-sm mt-8 sub">{text.decided}</h3>
     <ol class="plain-list">
       {#each leadingEvents as event (event.number)}
-        <li class:last={event.number === broken.eventNumber}>
+        <li class={{ last: event.number === broken.eventNumber }}>
           <button type="button" class="row-button" onclick={() => page.act(player.seek(event.atMs))}>
             <span class="mono no-shrink muted">{event.number}</span><span>
               {eventName(event, display.frame, page.text)}

@@ -80,7 +80,7 @@ function open({ slot, fileText, address }: (typeof earlier)[number]): void {
 {/if}
 {#each earlier as run (run.slot)}
   {#if run.fileText}
-    {@const onLink = run.address === address ? text.openOnThisLink : text.openOnALink}
+    {const onLink = $derived(run.address === address ? text.openOnThisLink : text.openOnALink)}
     <p class="hstack wrap gap-8 no-shrink mb-4" data-earlier-run={run.slot}>
       <button
         type="button"

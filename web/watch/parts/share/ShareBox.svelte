@@ -52,7 +52,7 @@ async function openChosen(file: File): Promise<void> {
   </button>
 {/snippet}
 
-<div class="run hstack gap-8 nowrap relative" class:brief={isBrief}>
+<div class={["run hstack gap-8 nowrap relative", { brief: isBrief }]}>
   {#if isBrief}
     <button
       type="button"

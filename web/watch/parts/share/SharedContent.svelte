@@ -27,7 +27,7 @@ const { endsAtPlayhead, choice } = $derived(choices);
 {/snippet}
 
 {#if offer.unseen}
-  {@const keys = offer.unseen}
+  {const keys = $derived(offer.unseen)}
   <div class="vstack gap-8" data-unseen>
     <div class="warn" {@attach announced}>
       <p>{text.unseen.nothingYet[way]}{text.unseen.found}</p>

@@ -47,7 +47,7 @@ const file = untrack(
   {#await recording}
     <p class="sub">{words.waiting}</p>
   {:then recorded}
-    {@const { text, omissions } = exportScenario(recorded, page.language)}
+    {const { text, omissions } = $derived(exportScenario(recorded, page.language))}
     <textarea class="field mono full-width" readonly rows="9" aria-label={words.scenario} value={text}
     ></textarea>
     {#if omissions.length > 0}

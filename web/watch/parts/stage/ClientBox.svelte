@@ -38,7 +38,7 @@ const ends = $derived({ discRadius: Math.min(20, layout.discRadius), scale: 1 })
 
 <!-- Lines are drawn first, so that none covers a word. -->
 {#each placed as { who, asks, x, y } (who)}
-  {@const asked = asks === "proxy" ? door : layout.places[asks ?? -1]}
+  {const asked = $derived(asks === "proxy" ? door : layout.places[asks ?? -1])}
   {#if asked}<path class="link active" d={linkPath({ x, y }, asked, ends)} />{/if}
 {/each}
 {#each placed as { who, last, x, y, words } (who)}
@@ -57,9 +57,9 @@ const ends = $derived({ discRadius: Math.min(20, layout.discRadius), scale: 1 })
       </text>
       {#if words}<StageWord word={words} />{/if}
       {#if last.answered && who !== "load" && last.outcome !== "unknown"}
-        {@const { by, atMs } = last.answered}
-        {@const from = layout.places[display.members.findIndex(({ id }) => id === by)] ?? null}
-        {@const to = { x: x - 17, y: y + 17 }}
+        {const { by, atMs } = $derived(last.answered)}
+        {const from = $derived(layout.places[display.members.findIndex(({ id }) => id === by)] ?? null)}
+        {const to = $derived({ x: x - 17, y: y + 17 })}
         {#key atMs}<g
             transform="translate({to.x} {to.y})"
             data-reply={last.outcome}

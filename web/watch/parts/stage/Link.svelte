@@ -29,8 +29,8 @@ function open(event: MouseEvent): void {
 </script>
 
 {#if lanes}
-  {@const [sender, receiver] = state === "cutOut" ? [to, from] : [from, to]}
-  {@const angle = (Math.atan2(receiver.y - sender.y, receiver.x - sender.x) * 180) / Math.PI}
+  {const [sender, receiver] = $derived(state === "cutOut" ? [to, from] : [from, to])}
+  {const angle = $derived((Math.atan2(receiver.y - sender.y, receiver.x - sender.x) * 180) / Math.PI)}
   <g class="click-through" data-link="{a} {b}" data-cut={state}>
     <path class="link-way" d={segmentPath(lanes.open)} />
     <path
@@ -42,12 +42,16 @@ function open(event: MouseEvent): void {
   </g>
 {:else}
   <path
-    class="link"
-    class:cut={state === "cut" || link.isDead}
-    class:walled={wall !== null}
-    class:active={traffic === "active"}
-    class:busy={traffic === "busy"}
-    class:faulty={link.isFaulty}
+    class={[
+      "link",
+      {
+        cut: state === "cut" || link.isDead,
+        walled: wall !== null,
+        active: traffic === "active",
+        busy: traffic === "busy",
+        faulty: link.isFaulty,
+      },
+    ]}
     d={path}
     data-link="{a} {b}"
     data-cut={state} />

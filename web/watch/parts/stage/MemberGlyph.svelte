@@ -137,12 +137,11 @@ function keydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
 </script>
 
 <g
-  class="member t{(view?.term ?? 0) % 6} clickable"
+  class={["member", `t${(view?.term ?? 0) % 6}`, "clickable", { outside: isOutside(display.frame, member) }]}
   {...display.isOnlyWatched
     ? { role: "img" }
     : { role: "button", tabindex: 0, "aria-pressed": selected, "aria-haspopup": "menu" }}
   data-votes={report && votes.filter((vote) => vote === "yes").length}
-  class:outside={isOutside(display.frame, member)}
   aria-label={site === null ? label : text.pair(label, text.stage.inSite(site))}
   data-member={member.name}
   data-role={role}
@@ -183,7 +182,7 @@ function keydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
     {votes}
     ticker={display.ticker} />
   {#if violated}
-    {@const sign = pointAt(place, r + 8 * k, -135)}
+    {const sign = $derived(pointAt(place, r + 8 * k, -135))}
     <circle class="violated" cx={place.x} cy={place.y} r={r + 12 * k} />
     <circle class="violation-sign" cx={sign.x} cy={sign.y} r={10 * k} />
     <text class="violation-bang" x={sign.x} y={sign.y + 5 * k} text-anchor="middle" font-size={13 * k}>

@@ -64,6 +64,8 @@ const command = $derived(carried ? fitCommand(carried.label, isSmall ? 8 : 12) :
 /** The distance from the message's centre to its decorations. */
 const reach = $derived(carried ? chipSize(command, isSmall).width / 2 + 7 : 13 * size);
 let tail: SVGPathElement | undefined = $state();
+/** A dropped message has reached the place where it is lost. */
+let ghost = $state(false);
 
 const fly = (node: SVGGElement) =>
   display.ticker.flow((nowMs) => {
@@ -80,7 +82,7 @@ const fly = (node: SVGGElement) =>
     const pose = flightPose(from, to, shown, { discRadius, scale, laneOffset: 7 * Math.min(markScale, 1.1) });
     updateAttribute(node, "transform", `translate(${pose.x} ${pose.y})`);
     updateAttribute(node, "visibility", landed ? "hidden" : "visible");
-    if (stopped !== node.classList.contains("ghost")) node.classList.toggle("ghost", stopped);
+    ghost = stopped;
     const length = Math.min(TAIL * markScale, pose.travelled + 4);
     if (tail) {
       updateAttribute(
@@ -96,8 +98,7 @@ const fly = (node: SVGGElement) =>
      message at a fixed place. -->
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
 <g
-  class="flight clickable"
-  class:selected={panels.message?.messageId === flight.messageId}
+  class={["flight clickable", { ghost, selected: panels.message?.messageId === flight.messageId }]}
   visibility="hidden"
   data-flight={flight.kind}
   data-held={flight.held}

@@ -226,9 +226,10 @@ $effect(() => {
 </script>
 
 <section
-  class="stage can-shrink relative clips on-panel"
-  class:reported={display.isOnlyWatched}
-  class:knife={panels.tool === "knife"}
+  class={[
+    "stage can-shrink relative clips on-panel",
+    { reported: display.isOnlyWatched, knife: panels.tool === "knife" },
+  ]}
   aria-label={run === undefined ? page.text.stage.label : page.text.about(page.text.stage.label, run)}
   bind:clientWidth={width}
   bind:clientHeight={height}>

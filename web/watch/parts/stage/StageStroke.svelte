@@ -150,9 +150,9 @@ $effect(() => {
 </script>
 
 {#if pulledPlace && stroke.length > 1}
-  {@const at = stroke[1]!}
+  {const at = $derived(stroke[1]!)}
   <path d={linkPath(pulledPlace, at, { discRadius: layout.discRadius, scale: 0 })} />
-  <circle class:out={isOut} cx={at.x} cy={at.y} r={layout.discRadius} />
+  <circle class={{ out: isOut }} cx={at.x} cy={at.y} r={layout.discRadius} />
   {#if sites && sited}<sites.SiteDrop frame={display.frame} layout={sited} name={pulled!} {at} />{/if}
   {#if isOut}<text
       class="halo extra-bold click-through"

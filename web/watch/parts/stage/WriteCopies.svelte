@@ -35,7 +35,7 @@ function wayTo(index: number): Glide | null {
 
 {#key write.id}
   {#each places as place, index (index)}
-    {@const safety = shownCopy(write, index)}
+    {const safety = $derived(shownCopy(write, index))}
     {#if safety !== null}
       <g
         class="copy click-through"

@@ -42,8 +42,7 @@ const { title, text, button } = $derived.by(() => {
   <div class="hstack gap-12 mt-8">
     <button
       type="button"
-      class="btn big grow"
-      class:primary={!story.isPlaying}
+      class={["btn big grow", { primary: !story.isPlaying }]}
       aria-disabled={story.isPlaying}
       onclick={(event) => {
         // The playground takes the focus from a pressed button. This one is pressed again for the next step.

@@ -27,7 +27,10 @@ function move(at: number, input: HTMLInputElement): void {
 }
 </script>
 
-<div class="slider relative" class:pair={values.length === 2} style:--from={from} style:--to={shares.at(-1)}>
+<div
+  class={["slider relative", { pair: values.length === 2 }]}
+  style:--from={from}
+  style:--to={shares.at(-1)}>
   {#each labels as label, at (at)}
     <input
       type="range"

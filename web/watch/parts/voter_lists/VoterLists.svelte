@@ -20,13 +20,13 @@ const rows = $derived.by(withStableIdentity(() => voterLists(display.frame)));
     title={text.title}
     data-voter-lists>
     {#each rows as { name, lists } (name)}
-      {@const wins = lists.every(({ count, needed }) => count >= needed)}
-      <li class="hstack nowrap gap-2 gap-12" class:wins>
+      {const wins = $derived(lists.every(({ count, needed }) => count >= needed))}
+      <li class={["hstack nowrap gap-2 gap-12", { wins }]}>
         <b>{text.countsBy(name)}</b>
         {#each lists as { voters, count, needed }, at (at)}
           <span class="voters hstack nowrap gap-2">
             {#if lists.length > 1}{at === 0 ? text.lists.old : text.lists.next}{/if}
-            {#each voters as { number, isReached } (number)}<i class:here={isReached}>{number}</i>{/each}
+            {#each voters as { number, isReached } (number)}<i class={{ here: isReached }}>{number}</i>{/each}
             <span class="count sub">{text.count(count, needed)}</span>
             <b>{count >= needed ? "✓" : "✕"}</b>
           </span>

@@ -72,8 +72,7 @@ async function again(): Promise<void> {
 
 {#if asked}
   <section
-    class="answer flex-column"
-    class:float={!plain}
+    class={["answer flex-column", { float: !plain }]}
     aria-label={words.question(asked.question, nameOf)}
     {@attach closedByEscape(() => questions.close())}>
     <header class="hstack spread gap-8">
@@ -91,7 +90,7 @@ async function again(): Promise<void> {
           )}
         </p>
         {#if because?.kind === "everyMajorityHasIt"}
-          {@const { term, index } = because.anchor}
+          {const { term, index } = $derived(because.anchor)}
           <div class="majorities hstack stretch wrap gap-4" role="group">
             {#each because.majorities as majority (majority.members.join())}
               <MajorityMark
@@ -117,8 +116,7 @@ async function again(): Promise<void> {
           <ol class="step-list mt-12" aria-label={text.steps}>
             {#each steps as { step, atMs }, at (at)}
               <li
-                class:now={done === at}
-                class:ahead={done !== null && at > done}
+                class={{ now: done === at, ahead: done !== null && at > done }}
                 aria-current={done === at ? "step" : undefined}
                 data-at={atMs}
                 {@attach (node) => {

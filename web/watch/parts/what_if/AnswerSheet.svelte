@@ -14,8 +14,7 @@ const asked = $derived(questions.asked);
 
 {#if asked}
   <div
-    class="sheet bottom-sheet"
-    class:playing={questions.shownOn !== null}
+    class={["sheet bottom-sheet", { playing: questions.shownOn !== null }]}
     role="dialog"
     aria-label={words.question(asked.question, questions.nameOf)}>
     <AnswerCard plain />

@@ -21,7 +21,7 @@ const ballots = $derived(
     <tr>
       <td></td>
       {#each ballots as { member, vote } (member)}
-        <th class="text-center" class:own={vote === "own"} scope="col">{questions.nameOf(member)}</th>
+        <th class={["text-center", { own: vote === "own" }]} scope="col">{questions.nameOf(member)}</th>
       {/each}
     </tr>
     <tr>

@@ -20,7 +20,7 @@ const text = $derived(page.language === "zh" ? rulesZh : rulesEn);
   <div>
     {#if reported || plan.broken || plan.learner}<p class="sub">{text.otherCode}</p>{/if}
     {#each rules as name (name)}
-      {@const rule: Rule = RULES[name]}
+      {const rule: Rule = $derived(RULES[name])}
       <div class="section mt-12 hstack wrap baseline gap-8">
         <h3 class="text-lg ink-text">{text.rules[name][0]}</h3>
         <span class="small-label">{rule.source ? text[rule.source[0]](rule.source[1]) : text.etcd}</span>

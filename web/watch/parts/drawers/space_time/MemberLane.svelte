@@ -7,8 +7,8 @@ const HALF = 6.5;
 </script>
 
 {#each segments as segment}
-  {@const x1 = ruler.x(segment.fromMs)}
-  {@const x2 = Math.max(x1 + 1, ruler.x(segment.toMs))}
+  {const x1 = $derived(ruler.x(segment.fromMs))}
+  {const x2 = $derived(Math.max(x1 + 1, ruler.x(segment.toMs)))}
   <g class="t{segment.term % 6}">
     <rect class="band {segment.role}" x={x1} y={y - HALF} width={x2 - x1} height={HALF * 2} />
     {#if segment.role === "stopped"}<rect

@@ -30,9 +30,7 @@ function press(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
 </script>
 
 <g
-  class="ray {ray.state}"
-  class:dim
-  class:selected
+  class={["ray", ray.state, { dim, selected }]}
   role="button"
   tabindex="-1"
   aria-label={name}

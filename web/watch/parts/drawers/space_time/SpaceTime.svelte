@@ -229,7 +229,7 @@ function hide(name: string): void {
           {#each labels.axis as { text, x, y }}<text class="axis text-middle" {x} {y}>{text}</text>{/each}
         </g>
         {#each lanes as member, at (member.id)}
-          {@const y = TOP + 18 + at * pitch}
+          {const y = $derived(TOP + 18 + at * pitch)}
           <foreignObject x="0" y={y - 16} width={NAME_WIDTH - 6} height="32">
             <button
               type="button"
@@ -279,7 +279,7 @@ function hide(name: string): void {
                 })} />
           {/each}
           {#each labels.counts as { kind, text: count, x, y }}
-            <g class:lost={kind === "lost"}>
+            <g class={{ lost: kind === "lost" }}>
               <title>{count} {text[kind]}</title>
               <circle class="dot" cx={x} cy={y - 4} r="9" />
               <text class="count chart-label text-middle" {x} {y}>{count}</text>

@@ -29,7 +29,7 @@ const picture = untrack(() => stillSvg(stillOfFrame(display.frame)));
 <div class="lines overflows">
   <p class="mb-4"><b>{text.lede}</b></p>
   {#await link then offer}
-    {@const { link: found, limit } = offer}
+    {const { link: found, limit } = $derived(offer)}
     <SharedContent
       {offer}
       {choices}
@@ -37,7 +37,7 @@ const picture = untrack(() => stillSvg(stillOfFrame(display.frame)));
       way="embed"
       onchoose={(chosen) => (choices = chosen)} />
     {#if found === null}{#if !offer.unseen}<p>{text.tooLong}</p>{/if}{:else}
-      {@const lines = embedLines(found.url, picture, text)}
+      {const lines = $derived(embedLines(found.url, picture, text))}
       <p class={limit ? "warn" : "sub"}>
         {limit && page.text.runs.limits[limit]}
         {page.text.runs.linkHolds[found.holds]}
