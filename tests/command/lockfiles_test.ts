@@ -10,7 +10,9 @@ const HOW = "CONTRIBUTING.md says how to update a package";
 Deno.test("both lockfiles have the same versions and checksums", () => {
   const ofNpm = Object.entries(packages)
     .filter(([, { integrity }]) => integrity !== undefined)
-    .map(([path, { version, integrity }]) => `${path.split("node_modules/").at(-1)}@${version} ${integrity}`);
+    .map(([path, { name = path.split("node_modules/").at(-1), version, integrity }]) =>
+      `${name}@${version} ${integrity}`
+    );
   // Deno appends "_peer@version" for each peer.
   const ofDeno = Object.entries(JSON.parse(read("deno.lock")).npm)
     .map(([id, { integrity }]) => `${/^@?[^@]+@[^_]+/.exec(id)![0]} ${integrity}`);
@@ -33,7 +35,8 @@ Deno.test("package-lock.json has the versions that the two package.json files pi
 
     assert.equal(packages[folder].version, manifest.version);
     for (const [name, version] of Object.entries(pinned)) {
-      assert.equal(packages[`node_modules/${name}`]?.version, version, `${name}: ${HOW}`);
+      // An alias is written as npm:NAME@VERSION.
+      assert.equal(packages[`node_modules/${name}`]?.version, version.split("@").at(-1), `${name}: ${HOW}`);
     }
   }
 });

@@ -39,9 +39,10 @@ const CHECKS: Readonly<Record<string, readonly Job[]>> = {
     check("lint of the components", "run -A tests/runner/lint_components.ts"),
   ],
   types: [
+    // --tsgo is the native compiler, which takes a fifth of the time.
     check(
       "types of the page",
-      "run -A node_modules/svelte-check/bin/svelte-check --tsconfig ./tsconfig.json --fail-on-warnings --incremental",
+      "run -A node_modules/svelte-check/bin/svelte-check --tsconfig ./tsconfig.json --fail-on-warnings --tsgo --incremental",
     ),
     // Of the tests, deno.json keeps only the harness: it implements the page's interfaces, and few tests run it.
     check("types of the server and the tools", "check -q"),
