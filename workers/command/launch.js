@@ -2,16 +2,16 @@
 // Starts a row of the table in place of this process: with its output, signals and exit code.
 
 import { spawn } from "node:child_process";
-import { delimiter, dirname, isAbsolute } from "node:path";
+import { basename, delimiter, dirname, isAbsolute } from "node:path";
 import process from "node:process";
 import { isatty } from "node:tty";
 import { commandNamed } from "./commands.js";
 import { denoArguments, environmentOf } from "./deno_arguments.js";
 import { quote, typedCommand } from "./flags/typed_command.js";
-import { findDeno } from "./install/find_deno.js";
+import { findDeno, findOnPath } from "./install/find_deno.js";
 import { requirePackages } from "./install/packages.js";
-import { isCheckout, isTask, pathOf } from "./project.js";
-import { hasLostParent, onEndSignal } from "./signals/end_signals.js";
+import { isCheckout, isDeno, isTask, pathOf } from "./project.js";
+import { hasLostParent, isUnderNpm, onEndSignal } from "./signals/end_signals.js";
 import { ignoreHangupWithoutTerminal } from "./signals/hangup.js";
 import { execScript, handleJobControl } from "./signals/job_control.js";
 
@@ -26,8 +26,10 @@ const PRELOAD = new URL("./preload.js", import.meta.url).href.replaceAll(",", "%
  * @returns {Promise<number>} the exit code
  */
 export async function launch(name, args, cwd) {
-  handleJobControl(name, args);
+  const becomesMember = name === "member" && canExec();
+  if (!becomesMember) handleJobControl(name, args);
   const program = prepare(name, args);
+  if (becomesMember) exec(program);
   if (commandNamed(name).opensSite?.(args, isatty(1))) {
     const { refreshSite } = await import("./site/require_site.js");
     refreshSite();
@@ -75,6 +77,26 @@ export function prepare(name, args) {
     // The package's bundles import nothing, so a package.json around the user's folder is irrelevant.
     env: isCheckout ? env : { ...env, DENO_NO_PACKAGE_JSON: "1" },
   };
+}
+
+/** A task's launcher and npm's must stay, to notice the end of their parent. Windows has no exec. */
+function canExec() {
+  return !isDeno && !isUnderNpm() && process.platform !== "win32";
+}
+
+/**
+ * Replaces this process, so that every signal reaches the program and no parent takes memory.
+ *
+ * @param {Program} program
+ */
+function exec({ words, env }) {
+  const [deno = ""] = words;
+  process.execve?.(deno === basename(deno) ? findOnPath(deno) ?? deno : deno, words, {
+    ...process.env,
+    ...env,
+    FLOTILLA_ORPHAN_SIGNAL: "",
+    DENO_NO_UPDATE_CHECK: "1",
+  });
 }
 
 /**

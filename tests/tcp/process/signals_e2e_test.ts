@@ -23,7 +23,7 @@ const WAYS = {
     hasParent: false,
   },
   "bin/etcd": { words: [pathOf("bin/etcd")], hasParent: false },
-  "the installed command": { words: INSTALLED, hasParent: true },
+  "the installed command": { words: INSTALLED, hasParent: false },
   "deno task member": { words: [Deno.execPath(), "task", "member"], hasParent: true },
 };
 /** Longer than an orphan needs to notice that it is one. */

@@ -38,7 +38,7 @@ export function hasLostParent() {
 }
 
 /** `npm run` in another project does not count, because its script may leave a member in the background. */
-function isUnderNpm() {
+export function isUnderNpm() {
   const { npm_command: command, npm_lifecycle_event: script = "", npm_package_json: manifest } = process.env;
   if (command === "exec" || command === "start") return true;
   return manifest === pathOf("package.json") && OWN_SCRIPTS.includes(script);
