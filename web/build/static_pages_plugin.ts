@@ -71,7 +71,7 @@ async function plainFiles(config: ResolvedConfig): Promise<Map<string, string>> 
 }
 
 async function bundle(
-  { root }: ResolvedConfig,
+  { root, base }: ResolvedConfig,
   entry: string,
   options: BuildOptions,
 ): Promise<Map<string, string>> {
@@ -89,7 +89,8 @@ async function bundle(
   const { output } = await build({
     configFile: false,
     root,
-    base: "./",
+    // The development server's is "/". With a relative one, Rolldown 1.6 panics on Svelte's development code.
+    base,
     logLevel: "warn",
     plugins: [svelte({ configFile: false }), lessons(), extras()],
     ssr: { noExternal: true },
