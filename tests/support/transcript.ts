@@ -21,6 +21,9 @@ const ACTION_BAR = {
   tests: [USUAL_TEXT_TEST, "tests/web/actions/act_test.ts", "tests/web/actions/undo_test.ts"],
 };
 
+/** It depends on the runtime's zlib. */
+const LINK_LENGTH = /(?<=This link has )[\d,]+/;
+
 const IS_REWRITING = Deno.args.includes("--rewrite");
 /** Starts a section. A page's lines never have it, because their runs of spaces are collapsed. */
 const HEADING = "===  ";
@@ -51,7 +54,7 @@ export class Transcript {
 
   /** Fails unless the page's lines are the stored ones. With `--rewrite`, it stores them instead. */
   compare(pageLines: readonly string[]): void {
-    const masked = pageLines.map(withoutClockReadings);
+    const masked = pageLines.map((line) => withoutClockReadings(line).replace(LINK_LENGTH, "#"));
     const lines = this.#testFile === USUAL_TEXT_TEST ? masked : countUsual(masked, usualLines());
     if (IS_REWRITING) return this.#store(lines);
     const stored = readSections(this.#testFile).get(this.#name);
