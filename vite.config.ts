@@ -21,7 +21,13 @@ export default defineConfig(({ command }) => ({
   // The plugins import the core only when they need it, so that `npm start` starts sooner.
   plugins: [
     // The bundling development server never reloads emitted CSS, so there each component injects its own.
-    withCompileCache(svelte({ configFile: false, emitCss: command === "build" })),
+    withCompileCache(
+      svelte({
+        configFile: false,
+        emitCss: command === "build",
+        compilerOptions: { runes: true, discloseVersion: false },
+      }),
+    ),
     lessons(),
     extras(),
     ruleCode(),

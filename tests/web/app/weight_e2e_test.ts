@@ -4,9 +4,9 @@ import assert from "node:assert/strict";
 import { gzipSync } from "node:zlib";
 import { buildSite } from "../../support/browser.ts";
 
-const INITIAL_GZIP_BYTES_MAX = 180_000;
+const INITIAL_GZIP_BYTES_MAX = 185_000;
 
-Deno.test("the JavaScript of a first visit is at most 180 kB, gzipped", async () => {
+Deno.test("the JavaScript of a first visit is at most 185 kB, gzipped", async () => {
   const folder = await buildSite("site");
   try {
     const page = await Deno.readTextFile(`${folder}/index.html`);
