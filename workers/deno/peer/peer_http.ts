@@ -64,6 +64,8 @@ export interface PeerEvents extends LinkEvents {
   readonly answerReport?: (json: string, peerUrl: string) => string | null;
   /** Handles requests that etcd members forward to the leader. If omitted, they get 404. */
   readonly ask?: AskMember;
+  /** While this is true, requests get the same response as before `start`. */
+  readonly isStarting?: () => boolean;
   /** Whether this member has applied the removal of `id`. */
   readonly isRemoved: (id: MemberId) => boolean;
 }
@@ -337,7 +339,7 @@ export class PeerHttp implements Network {
     { name, path, request, response }: Exchange<(typeof ROUTES.peer)[number]["name"]>,
   ): void | Promise<void> {
     const identity = this.#identity, events = this.#events;
-    if (identity === null || events === null || this.#closed) {
+    if (identity === null || events === null || this.#closed || events.isStarting?.()) {
       // etcd reads JSON here, whatever the status.
       if (name === "version") return endJson(response, versionJson(this.#firstVersions));
       return end(response, 503, "member is starting");
