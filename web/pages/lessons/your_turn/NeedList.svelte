@@ -30,9 +30,9 @@ function sentenceOf(requirement: Requirement): string {
   {#each requirementsOf(brief) as requirement, at (requirement)}
     {const trial = $derived(at < play.markedCount ? play.trials[at] : undefined)}
     {const isShown = $derived(play.scene?.trial.requirement === requirement)}
-    {const mark = $derived(
-      trial ? (trial.result === "holds" ? "met" : "broken") : isShown ? "playing" : "open",
-    )}
+    {const verdict = $derived(trial?.result === "holds" ? "met" : "broken")}
+    {const progress = $derived(isShown ? "playing" : "open")}
+    {const mark = $derived(trial ? verdict : progress)}
     <li data-mark={mark}>
       <button type="button" class={{ isShown }} disabled={!trial} onclick={() => play.replay(at)}>
         <span class="mark centered {mark}" role="img" aria-label={text.marks[mark]}>
