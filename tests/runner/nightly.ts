@@ -11,7 +11,6 @@ export const NIGHTLY: readonly string[] = [
   "extras/incidents/tests/cases_slow_test.ts",
   "extras/incidents/tests/incidents_page_e2e_test.ts",
   "extras/incidents/tests/incidents_page_slow_test.ts",
-  "extras/will_it_start/tests/against_etcd_e2e_test.ts",
   "extras/write_raft/tests/exercises_slow_test.ts",
   "extras/write_raft/tests/whole_algorithm/check_whole_slow_test.ts",
   "extras/write_raft/tests/write_raft_page_e2e_test.ts",

@@ -19,6 +19,7 @@ export type DoubtKind =
   | "inherited" // A member gets a variable that was exported for an earlier one.
   | "image" // The result depends on how a container image starts etcd.
   // While a member is judged alone.
+  | "spacedBackslash" // A blank after a backslash cuts the command, and what remains of it may start.
   | "variable" // A variable is used, but never set.
   | "setting" // The effect of a setting is not modelled.
   | "unit" // A unit that is not pasted may supply the name.

@@ -30,10 +30,12 @@ const INPUTS: Partial<Record<FaultKind, RegExp>> = {
   defaultList: OWN_ENTRY,
   urlNotListed: OWN_ENTRY,
   noCluster: /^initial-cluster/,
+  joinsEarly: /^initial-cluster/,
   joinList: STATE,
   noList: STATE,
   notExisting: NAME_AND_LIST,
   token: STATE,
+  misplacedPeer: STATE,
   list: STATE,
 };
 
@@ -47,6 +49,8 @@ const NEED_ALL_URLS: Kinds = ["notListening", "unservedUrl"];
 const ALLOW_OPEN_HOSTS: Kinds = [...NEED_ALL_URLS, "urlNotListed"];
 
 export function isCertain(found: Pick<Fault, "kind" | "flag" | "inputs">, doubts: readonly Doubt[]): boolean {
+  // The text shows this one, whatever its commands mean.
+  if (found.kind === "spacedBackslash") return true;
   const isInSyntax = IN_SYNTAX.includes(found.kind);
   return doubts.every(({ kind, flag, isPartial, isInHost }) => {
     if (kind === "release") return !VARIES_BY_RELEASE.includes(found.kind);

@@ -147,8 +147,9 @@ function withDoubts(member: JudgedMember, doubts: readonly Doubt[]): JudgedMembe
 function withFate(member: JudgedMember, fate: Fate | null, found: Fault | null): CheckedMember {
   const { warning, doubts } = member;
   // A command that has lost its flags is the likelier cause of whatever else is wrong.
-  const isCut = found !== null && warning?.kind === "lostFlags";
-  const shown = isCut ? fault("cut", { places: warning.places, log: found.log }) : found ?? warning;
+  const isCut = found !== null && found.kind !== "spacedBackslash" && warning?.kind === "lostFlags";
+  const first = warning?.kind === "spacedBackslash" ? warning : found ?? warning;
+  const shown = isCut ? fault("cut", { places: warning.places, log: found.log }) : first;
   return { ...member, fate, fault: shown, doubt: doubts[0] ?? null };
 }
 

@@ -2,6 +2,7 @@
 
 /** In the order in which they stop a start. "The list" is the value of --initial-cluster. */
 export const FAULT_KINDS = [
+  "spacedBackslash", // A blank follows a backslash, which therefore does not continue its line.
   "cut", // A missing backslash ends the command early, and causes another fault.
   "container", // Docker cannot publish a port.
   "notYaml",
@@ -30,10 +31,12 @@ export const FAULT_KINDS = [
   "walDir", // The WAL directory contains the data directory's snapshots.
   "sharedData",
   "noCluster", // Its state is `existing`, and no cluster runs.
+  "joinsEarly", // It is a founder with the state `existing`, so it exits unless the others already serve.
   "joinList", // Its list differs from the cluster that it joins.
   "noList",
   "notExisting", // `member add` announces it, but its state is `new`.
   "token", // Its token differs from the others'.
+  "misplacedPeer", // Its list gives another member the wrong URL, and that member's own list does not.
   "list", // Its list differs from the others'.
   "loopbackUrl",
   "notListening", // It does not listen where its peers dial it.

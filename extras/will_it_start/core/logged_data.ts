@@ -17,9 +17,11 @@ interface Verdict extends Omit<ClusterVerdict, "fates"> {
 const SHOW_OTHERS_DATA: readonly ClueKind[] = ["bootstrapped", "wrongMembers"];
 const SHOW_DATA: readonly ClueKind[] = ["restarted", "otherCluster", "removed", ...SHOW_OTHERS_DATA];
 /** These lie in what the other members answer, so any member's data can change them. */
-const IN_JOINING: readonly FaultKind[] = ["noCluster", "joinList"];
+const IN_JOINING: readonly FaultKind[] = ["noCluster", "joinsEarly", "joinList"];
+/** These say only that no cluster has answered yet. */
+const FOUND_NO_CLUSTER: readonly FaultKind[] = ["noCluster", "joinsEarly"];
 /** These explain a cluster ID mismatch without any older data. */
-const FOUND_OTHER_CLUSTER: readonly FaultKind[] = ["token", "list", "noList", "notExisting"];
+const FOUND_OTHER_CLUSTER: readonly FaultKind[] = ["token", "misplacedPeer", "list", "noList", "notExisting"];
 
 export function withLoggedData(verdict: Verdict, log: Log): Verdict {
   const isDivided = verdict.members.some(({ fault }) => fault && FOUND_OTHER_CLUSTER.includes(fault.kind));
@@ -49,15 +51,15 @@ export function withLoggedData(verdict: Verdict, log: Log): Verdict {
     const { fate, fault, warning } = member;
     if (!withdrawn.includes(member)) return fate?.state === "exits" ? member : { ...member, fate: null };
     // `existing` is right beside a cluster that has data. Any other such fault returns if the data is lost.
-    const remaining = fault!.kind === "noCluster" ? { fault: warning } : { doubt: why };
+    const remaining = FOUND_NO_CLUSTER.includes(fault!.kind) ? { fault: warning } : { doubt: why };
     return { ...member, fate: null, exit: null, ...remaining };
   });
   return { ...verdict, outcome: "unknown", doubt: why, assumptions, members };
 }
 
-/** The lines with the fault's own error. That of `noCluster` may only mean that the others were down. */
+/** The lines with the fault's own error. That of a member that finds no cluster may only mean that the others were down. */
 function errorLines({ kind, log: error }: Fault, { lines }: Log): string[] {
-  if (error === "" || kind === "noCluster") return [];
+  if (error === "" || FOUND_NO_CLUSTER.includes(kind)) return [];
   const inJson = error.replaceAll('"', '\\"');
   return lines.filter((line) => line.includes(error) || line.includes(inJson));
 }

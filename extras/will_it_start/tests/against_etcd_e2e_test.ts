@@ -11,8 +11,10 @@ import { REFERENCE_ETCD, referenceTest } from "#tests/run/reference_etcd.ts";
 import { programOf, releaseTests } from "#tests/support/etcd_releases.ts";
 import { has } from "#tests/support/programs.ts";
 import { install, reportSkipped } from "#tests/support/skipped.ts";
-import { FORMS, type GeneratedPaste, generatedPaste } from "./generated.ts";
+import { correctMembers, FORMS, type GeneratedPaste, generatedPaste, WRITERS } from "./generated.ts";
 import { afterEdit, byMachine } from "./layout.ts";
+import { plantedPaste } from "./planted.ts";
+import { machinesOf } from "./styles.ts";
 import { type Observed, runOnEtcd } from "./real_etcd.ts";
 import { existsSync } from "node:fs";
 
@@ -75,7 +77,14 @@ async function tryPaste(paste: GeneratedPaste): Promise<string[]> {
 async function compare(paste: GeneratedPaste, check: Check, hasJoiner = false): Promise<Observed[]> {
   assert.equal(check.members.length, paste.machineCount);
   const expected = check.members.map(({ fate, exit }) => fate?.state ?? (exit ? "exits" : "waits"));
-  const all = await runOnEtcd(ETCD!, { form: paste.form, text: byMachine(paste), expected, hasJoiner });
+  const early = check.members.flatMap(({ fate }, index) => fate?.fault?.kind === "joinsEarly" ? [index] : []);
+  const all = await runOnEtcd(ETCD!, {
+    form: paste.form,
+    text: byMachine(paste),
+    expected,
+    hasJoiner,
+    early,
+  });
   const observed = all.slice(0, paste.machineCount);
   const summary = `etcd: ${all.map(({ result }) => result)}; check: ${expected}\n${
     all.map(errorOf).join("\n")
@@ -116,6 +125,59 @@ function errorOf({ result, log }: Observed): string {
   );
   return (fatal ?? log.split("\n")[0]!).replace(/"ts":"[^"]*"|"stacktrace".*/g, "");
 }
+
+const PLANTED_NAME =
+  "a planted mistake stops a member of etcd, and after its correction all serve as one cluster";
+if (!canRun) reportSkipped(PLANTED_NAME, `${install("etcd 3.5")}, on Linux with user namespaces`);
+
+Deno.test({ name: PLANTED_NAME, ignore: !canRun }, async () => {
+  const samples = [
+    ["continued", "shell", "host in every list"],
+    ["host variables", "shell", "host in every list"],
+    ["shared variables", "shell", "port in every list"],
+    ["yaml", "yaml", "name in every list"],
+    ["continued", "shell", "space after a backslash"],
+  ] as const;
+  for (const [seed, [style, form, mistake]] of samples.entries()) {
+    const { text } = plantedPaste({ style, mistake, machines: machinesOf("consecutive", 3), seed })!;
+    const check = checkPaste(text);
+    const expected = check.members.map(({ fate }) => fate!.state);
+    const corrected = correctionOf(text, check)!.text;
+
+    const [before, after] = await Promise.all([
+      runOnEtcd(ETCD!, { form, text, expected }),
+      runOnEtcd(ETCD!, { form, text: corrected, expected: ALL_SERVE }),
+    ]);
+
+    assert.deepEqual(before.map(({ result }) => result), expected, text);
+    assert.ok(before.every(({ log }, index) => log.includes(check.members[index]!.fault?.log ?? "")), text);
+    assert.ok(expected.includes("exits"), text);
+    assert.deepEqual(after.map(({ result }) => result), ALL_SERVE, corrected);
+    assert.equal(new Set(after.map(({ clusterId }) => clusterId)).size, 1, corrected);
+  }
+});
+
+const ALL_SERVE = ["serves", "serves", "serves"];
+const EXISTING_NAME =
+  "a founder with the state existing exits if it starts first, and joins if it starts last";
+if (!canRun) reportSkipped(EXISTING_NAME, `${install("etcd 3.5")}, on Linux with user namespaces`);
+
+Deno.test({ name: EXISTING_NAME, ignore: !canRun }, async () => {
+  const members = correctMembers("shell", 3);
+  members[1]!["initial-cluster-state"] = "existing";
+  const text = WRITERS.shell(members);
+  const fates = checkPaste(text).members.map(({ fate }) => fate!);
+  const expected = fates.map(({ state }) => state);
+
+  const [first, last] = await Promise.all([
+    runOnEtcd(ETCD!, { form: "shell", text, expected, early: [1] }),
+    runOnEtcd(ETCD!, { form: "shell", text, expected: ALL_SERVE, late: [1] }),
+  ]);
+
+  assert.deepEqual(first.map(({ result }) => result), expected);
+  assert.ok(first[1]!.log.includes(fates[1]!.fault!.log));
+  assert.deepEqual(last.map(({ result }) => result), ALL_SERVE);
+});
 
 /** With --version last, etcd parses the flags and exits. */
 async function checkFlagTable(program: string, release: SetupRelease): Promise<void> {

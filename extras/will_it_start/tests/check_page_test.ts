@@ -28,6 +28,30 @@ pageTest("an example's fault is marked, corrected and undone", "blank", async ({
   await expect(verdictOf(page)).toHaveAttribute("data-config-outcome", "partly");
 });
 
+pageTest(
+  "a typo in every list is corrected in each, and a second mistake is said to remain",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/will-it-start`);
+    const box = page.getByLabel("Paste each machine’s file.");
+    const note = page.locator("[data-correction]");
+    const apply = page.getByRole("button", { name: "Apply the correction" });
+    const withTypo = CORRECT.replaceAll("kv2=http://10.7.0.13", "kv2=http://10.7.0.31");
+
+    await box.fill(withTypo.replace("trial", "other"));
+    await apply.click();
+    await expect(note).toHaveText(/^\s*Changed lines 2, 16, 30\. More remains to be fixed/);
+    await apply.click();
+    await expect(note).toHaveText(/^\s*Corrected\./);
+    await expect(box).toHaveValue(CORRECT);
+
+    await box.fill(withTypo);
+    await apply.click();
+    await expect(verdictOf(page)).toHaveText("Yes: all three form one cluster.");
+    await expect(note).toHaveText(/Corrected\..*etcdctl member update/s);
+  },
+);
+
 pageTest("the address can name the language", "blank", async ({ page, url }) => {
   await page.goto(`${url}#/will-it-start?lang=zh`);
 

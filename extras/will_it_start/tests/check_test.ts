@@ -124,7 +124,7 @@ Deno.test("what could change the verdict and is not understood gives no verdict"
     ["resolve", shell.replaceAll("kv0=http://10.7.0.11", "kv0=http://first.test")],
     ["address", `These are the public IP addresses.\n${shell}`],
     ["timing", shell.replace(/(listen-peer-urls http:..)10.7.0.1[12]/g, "$1127.0.0.1")],
-    ["join", shell.replace(/new(?![^]*new)/, "existing")],
+    ["join", `# After member add\n${shell.replace(/new(?![^]*new)/, "existing")}`],
     ["discovery", shell.replaceAll('--initial-cluster "$PEERS"', "--discovery-srv example.com")],
   ];
 

@@ -2,10 +2,13 @@
 
 import assert from "node:assert/strict";
 import { checkPaste } from "../core/check.ts";
-import { correctionOf } from "../core/correction/correction.ts";
+import { correctionOf, isComplete } from "../core/correction/correction.ts";
 import { isHarmless } from "../core/correction/harm.ts";
+import { isUndecided } from "../core/correction/disputes.ts";
+import { markedLines } from "../core/marks.ts";
 import { CASES } from "./cases.ts";
 import { correctMembers, generatedPaste, WRITERS } from "./generated.ts";
+import { machinesOf, STYLES } from "./styles.ts";
 
 const FILES = WRITERS.environment(correctMembers("environment", 3));
 const correct = (text: string) => correctionOf(text, checkPaste(text));
@@ -45,10 +48,12 @@ Deno.test("a host name to listen on becomes the member's own address, which is a
   assert.equal(correct(named.replaceAll("10.7.0.1", "kv")), null);
 });
 
-Deno.test("a member that listens only on loopback keeps that listener, and gains its own address", () => {
-  const text = FILES.replace('LISTEN_PEER_URLS="http://10.7.0.12', 'LISTEN_PEER_URLS="http://127.0.0.1');
+Deno.test("a wrong peer listener is replaced by the member's own address, and several are kept", () => {
+  const listening = (urls: string) => FILES.replace(/(?<=LISTEN_PEER_URLS=")http:..10.7.0.12:2380/, urls);
+  const several = "http://127.0.0.1:2380,http://127.0.0.1:7001";
 
-  assert.match(correct(text)!.text, /LISTEN_PEER_URLS="http:..127.0.0.1:2380,http:..10.7.0.12:2380"/);
+  assert.equal(correct(listening("http://127.0.0.1:2380"))?.text, FILES);
+  assert.equal(correct(listening(several))?.text, listening(`${several},http://10.7.0.12:2380`));
 });
 
 Deno.test("a value is proposed only if most files agree on it", () => {
@@ -79,4 +84,74 @@ Deno.test("a change is harmful if a healthy member gets another cluster, or an a
       FILES.replace('ADVERTISE_CLIENT_URLS="http://10.7.0.11', 'ADVERTISE_CLIENT_URLS="http://localhost'),
     ),
   );
+});
+
+Deno.test("where only one list is right, the others are marked", () => {
+  const text = FILES.replace("kv2=http://10.7.0.13", "kv2=http://10.7.0.31").replace(
+    "kv2=http://10.7.0.13",
+    "kv2=http://10.7.0.31",
+  );
+
+  const marked = markedLines(text, checkPaste(text)).map((line) => text.split("\n")[line - 1]!);
+
+  assert.deepEqual(marked.map((line) => line.includes("10.7.0.31")), [true, true]);
+});
+
+Deno.test("an entry is corrected in every list, whatever their order, and also if it is no URL", () => {
+  const valid = FILES.replace(/(?<=CLUSTER=")([^,]*),([^"]*)/, "$2,$1");
+
+  for (
+    const typo of [
+      "http://10.7.0.31:2380",
+      "https://10.7.0.13:2380",
+      "http://10.7.0.13",
+      "http://10.7.013:2380",
+    ]
+  ) {
+    assert.equal(correct(valid.replaceAll("kv2=http://10.7.0.13:2380", `kv2=${typo}`))?.text, valid, typo);
+  }
+});
+
+Deno.test("if either address could be the typo, neither is changed", () => {
+  const inVariables = STYLES["host variables"].write(machinesOf("irregular", 3));
+  const texts = [
+    inVariables.replace("HOST_3=192.168.4.9", "HOST_3=192.168.4.90"),
+    inVariables.replace("THIS_IP=192.168.4.9", "THIS_IP=192.168.4.90"),
+    // The member repeats its address, but the list's continues the series.
+    FILES.replace(/(?<!=http:..)10.7.0.13/g, "10.7.0.31"),
+  ];
+
+  for (const text of texts) {
+    const check = checkPaste(text);
+
+    assert.equal(correctionOf(text, check), null);
+    assert.ok(isUndecided(check.culprits[0]!, check));
+  }
+});
+
+Deno.test("if either name could be the typo, the correction says so, and is not complete", () => {
+  const text = STYLES.continued.write(machinesOf("irregular", 3)).replace("--name auk", "--name awk");
+
+  const correction = correct(text)!;
+
+  assert.equal(correction.evidence, "eitherName");
+  assert.ok(!isComplete(correction, checkPaste(correction.text)));
+});
+
+Deno.test("a host name that may be an alias of the advertised address is no fault", () => {
+  const check = checkPaste(FILES.replace(/(kv\d)=http:..[\d.]+/g, "$1=http://$1.test"));
+
+  assert.deepEqual([check.doubt?.kind, check.culprits], ["resolve", []]);
+});
+
+Deno.test("a variable is never replaced by a literal", () => {
+  const script = STYLES["shared variables"].write(machinesOf("consecutive", 3));
+
+  // The token comes from a variable that the name needs as it is.
+  const text = `ME=infra0\n${
+    script.replace("--name infra0", "--name $ME").replace("token ${TOKEN}", "token x-$ME")
+  }`;
+
+  assert.equal(checkPaste(text).culprits[0]!.fault!.kind, "token");
+  assert.doesNotMatch(correct(text)?.text ?? "", /token trial/);
 });

@@ -28,11 +28,14 @@ export interface Trial {
   readonly expected: readonly string[];
   /** One more member is added to the first one's cluster, and comes last in the result. */
   readonly hasJoiner?: boolean;
+  /** The members that start before all others, and those that start once the others serve. */
+  readonly early?: readonly number[];
+  readonly late?: readonly number[];
 }
 
 export async function runOnEtcd(
   etcd: string,
-  { form, text, expected, hasJoiner }: Trial,
+  { form, text, expected, hasJoiner, early = [], late = [] }: Trial,
 ): Promise<Observed[]> {
   const folder = await Deno.makeTempDir({ prefix: "flotilla-check-" });
   const pasted = scriptsOf(form, text);
@@ -46,7 +49,7 @@ export async function runOnEtcd(
     "hosts",
     `127.0.0.1 localhost\n${scripts.map((_, index) => `${addressOf(index)} kv${index}\n`).join("")}`,
   );
-  write("run.sh", networkScript(scripts.length, form === "procfile"));
+  write("run.sh", networkScript(scripts.length, { isOneMachine: form === "procfile", early, late }));
   const child = new Deno.Command("unshare", {
     args: ["-r", "-n", "-m", "-p", "--fork", "--kill-child", "bash", "run.sh"],
     cwd: folder,
@@ -114,7 +117,7 @@ function scriptsOf(form: Form, text: string): string[] {
   switch (form) {
     case "shell":
     case "docker":
-      return files;
+      return files.map((file) => shared + file);
     case "environment":
       return files.map((file) => `set -a\n${file}\n${service(shared, readEnvironmentFile(file))}`);
     case "unit":
@@ -143,7 +146,10 @@ etcd --listen-peer-urls http://${host}:3380 --peer-auto-tls --heartbeat-interval
 }
 
 /** Each member starts once the one before it has its ports, so that the later of two loses a shared port. */
-function networkScript(count: number, isOneMachine: boolean): string {
+function networkScript(
+  count: number,
+  { isOneMachine, early, late }: { isOneMachine: boolean; early: readonly number[]; late: readonly number[] },
+): string {
   const indexes = Array.from({ length: count }, (_, index) => index);
   const wiring = indexes.map((index) =>
     `ip -batch - <<E
@@ -157,8 +163,12 @@ addr add ${addressOf(index)}/24 dev eth0
 link set eth0 up
 E`
   );
-  const starts = indexes.map((index) =>
-    `: >${index}.log
+  const usual = indexes.filter((index) => !early.includes(index) && !late.includes(index));
+  // A member that joins asks for the cluster's version, which the leader decides after its election.
+  const untilServing = `until grep -qs 'set initial cluster version' ${usual[0]}.log; do sleep 0.05; done`;
+  const starts = [...early, ...usual, ...late].map((index) =>
+    `${late.includes(index) ? untilServing : ""}
+: >${index}.log
 { ${
       isOneMachine
         ? ""

@@ -1,8 +1,9 @@
 <script lang="ts">
 // Shows the first fault in a pasted etcd configuration: its line, the reason, and a correction with a preview of the
 // lines that it would write. After a correction, it offers to undo it or to copy the result.
-import { changesIdentity, correctionOf } from "../core/correction/correction.ts";
-import { type Check, exits } from "../core/check.ts";
+import { changesIdentity, type Correction, correctionOf } from "../core/correction/correction.ts";
+import { isUndecided } from "../core/correction/disputes.ts";
+import type { Check } from "../core/check.ts";
 import { linesAt } from "../core/marks.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import CodeText from "#web/kit/CodeText.svelte";
@@ -13,7 +14,7 @@ import type { CheckStrings } from "./en.ts";
 import { quotable } from "./names.ts";
 import { pasted } from "./pasted.svelte.ts";
 import { changedFile } from "./scene.ts";
-import { lineRanges, reasonOf } from "./verdict.ts";
+import { afterCorrection, isWarning, lineRanges, reasonOf } from "./verdict.ts";
 
 interface Props {
   readonly check: Check;
@@ -34,9 +35,11 @@ const correction = $derived(correctionOf(pasted.text, check, pasted.release));
 const newLines = $derived(correction ? addedLines(pasted.text, correction.text) : []);
 const newListenersAsCode = $derived(correction?.newListeners.map((url) => `\`${quotable(url)}\``) ?? []);
 const file = $derived(pasted.corrected && changedFile(pasted.corrected.before, pasted.text, check));
-const isWarning = $derived(
-  check.outcome === "forms" || (check.outcome === "unknown" && !check.culprits.some(exits)),
-);
+
+/** Empty data directories would cost a cluster that already serves its keys. */
+function dataAdvice(about: Correction | null): string {
+  return about?.changesServingCluster ? text.keepsData : text.emptyData;
+}
 
 /** The distinct lines that occur more often in `after` than in `before`, without their indentation. */
 function addedLines(before: string, after: string): string[] {
@@ -49,15 +52,18 @@ function addedLines(before: string, after: string): string[] {
   return [...added];
 }
 
-// Each of the two buttons removes itself, so it hands the focus to the other.
-async function correct(): Promise<void> {
+// Each of the two buttons removes itself, so it hands the focus to the other. That one may then lie under the
+// pointer, so both ignore the second click of a double click.
+async function correct({ detail: clickCount }: MouseEvent): Promise<void> {
+  if (clickCount > 1) return;
   pasted.correct(correction!);
   await tick();
   undoButton?.focus();
   if (lines[0]) onreveal(lines[0]);
 }
 
-async function undo(): Promise<void> {
+async function undo({ detail: clickCount }: MouseEvent): Promise<void> {
+  if (clickCount > 1) return;
   pasted.edit(pasted.corrected!.before);
   await tick();
   correctButton?.focus();
@@ -66,11 +72,13 @@ async function undo(): Promise<void> {
 </script>
 
 {#if pasted.corrected}
-  <div class="note vstack gap-8">
-    <p>
-      <b>{text.corrected}</b>
-      {#if pasted.corrected.needsEmptyData}{text.emptyData}{/if}
-    </p>
+  {const applied = $derived(pasted.corrected.correction)}
+  {const said = $derived(afterCorrection(applied, check, text))}
+  <div class="note vstack gap-8" data-correction>
+    <p><b>{said.done}</b> {said.remains}</p>
+    {#if applied.needsEmptyData || applied.changesServingCluster}<p>
+        <CodeText text={dataAdvice(applied)} />
+      </p>{/if}
     <div class="hstack wrap gap-8">
       <button type="button" class="btn sm" bind:this={undoButton} onclick={undo}>{text.undo}</button>
       <CopyButton
@@ -83,16 +91,19 @@ async function undo(): Promise<void> {
   <div class="note fault vstack gap-6 items-left break-anywhere" data-fault>
     <p>
       <button type="button" class="accent-text bold" onclick={() => ongo(lines[0]!)}>
-        {(isWarning ? text.warning : text.line)(lines[0])}
+        {(isWarning(check) ? text.warning : text.line)(lines[0])}
       </button>
       {#if lines.length > 1}<span class="sub">
           {text.alsoLines(lineRanges(lines.slice(1)))}
         </span>{/if}
     </p>
     <p class="bold text-md"><CodeText text={reason} /></p>
-    {#if changesIdentity(check)}<p class="sub">{text.emptyData}</p>{/if}
+    {#if changesIdentity(check)}<p class="sub"><CodeText text={dataAdvice(correction)} /></p>{/if}
     {#if correction}
-      <p>{text.evidence[correction.evidence]}</p>
+      <p>
+        {text.evidence[correction.evidence]}
+        {text.changes(lineRanges(correction.lines), correction.lines.length)}
+      </p>
       {#if correction.newListeners.length > 0}
         <p>
           <CodeText text={text.listensMore(text.list(newListenersAsCode))} />
@@ -107,7 +118,7 @@ async function undo(): Promise<void> {
     {:else if check.culprits[0]?.doubt?.kind === "data"}
       <p class="sub">{text.onlyWhenEmpty}</p>
     {:else}
-      <p class="sub">{text.noCorrection}</p>
+      <p class="sub">{isUndecided(check.culprits[0]!, check) ? text.undecided : text.noCorrection}</p>
     {/if}
   </div>
 {/if}

@@ -38,7 +38,8 @@ const doubts: Record<DoubtKind, (subject: string) => string> = {
   limit: (limit) => `the text exceeds the limit of ${LIMIT_TEXTS[limit]}.`,
   variable: (name) => `\`${name}\` is not defined here.`,
   syntax: () => "the marked line has a syntax error.",
-  backslash: () => "the marked line may lack its backslash, or have a space after it.",
+  backslash: () => "the marked line may lack its backslash.",
+  spacedBackslash: () => "a space after a backslash cuts a command short, and the rest may or may not start.",
   boundary: () => "it is unclear where one file ends and the next begins.",
   form: (form) => `this check does not read ${FORMS[form]}.`,
   outside: (flag) =>
@@ -88,7 +89,18 @@ const TYPES: Readonly<Record<string, string>> = {
   list: "a list",
 };
 
+/** By the form in which `quotable` gives them. */
+const BLANKS: Readonly<Record<string, string>> = {
+  " ": "A space",
+  "#": "A space with a comment",
+  "\\t": "A tab",
+  "\\u00a0": "A no-break space",
+  "\\u3000": "A full-width space",
+};
+
 const faults: Record<FaultKind, (facts: Facts) => string> = {
+  spacedBackslash: ({ value }) =>
+    `${BLANKS[value] ?? "An invisible character"} follows the backslash, so the command ends on this line.`,
   cut: () =>
     "The command ends here, so etcd never gets the flags below. Each line but the last must end in a backslash, with no comment between them.",
   container: ({ name, value, other }) =>
@@ -98,7 +110,7 @@ const faults: Record<FaultKind, (facts: Facts) => string> = {
   unknownFlag: ({ flag, other }) => `etcd ${other} has no flag \`--${flag}\`.`,
   noValue: ({ flag }) => `\`--${flag}\` has no value.`,
   strayWord({ value }) {
-    if (value.trim() === "") return "A space follows the backslash, so the command ends on this line.";
+    if (value.trim() === "") return "A backslash before a space makes that space a word, which is no flag.";
     if (/^[A-Z]\w+=/.test(value)) return `The backslash pulls \`${value}\` into the command.`;
     if (/^(true|false)$/.test(value)) {
       return `A switch takes its value after “=”, so \`${value}\` is a stray word.`;
@@ -155,6 +167,8 @@ const faults: Record<FaultKind, (facts: Facts) => string> = {
     `${name} and ${other} share the data directory \`${value}\`. Each needs its own.`,
   noCluster: () =>
     "`existing` needs the member’s data, or a running cluster to join. If the cluster has ever run, keep this state: members that have lost their data would otherwise serve an empty store.",
+  joinsEarly: ({ name }) =>
+    `${name} has the state \`existing\`, so without data it exits unless the others already serve. Start it after them, or start it again then, and it joins. Two such members that start together can block each other. Use \`new\` only if this cluster has never run.`,
   joinList: ({ name }) =>
     `The list of ${name} must be the cluster’s members and ${name} itself, as \`member add\` prints it.`,
   noList: ({ name }) => `${name} has no \`initial-cluster\`, so it founds a cluster of its own.`,
@@ -164,6 +178,8 @@ const faults: Record<FaultKind, (facts: Facts) => string> = {
     other
       ? `${name} has the token \`${value}\`, and the others have \`${other}\`.`
       : "The members have different tokens. Give them all the same one.",
+  misplacedPeer: ({ name, value, other }) =>
+    `The \`initial-cluster\` of ${name} has \`${value}\`, but that member advertises \`${other}\`.`,
   list: ({ name, other }) =>
     other
       ? `The \`initial-cluster\` of ${name} differs from the others’, so it derives another cluster ID.`
@@ -186,6 +202,7 @@ const UNREACHABLE = "its peers cannot dial it";
 
 /** Each fault in a few words, for a member's line. */
 const summaries: Record<FaultKind, string> = {
+  spacedBackslash: "a space after a backslash ends its command",
   cut: "its command ends too early",
   container: "Docker cannot publish its port",
   notYaml: "its file is not valid YAML",
@@ -214,10 +231,12 @@ const summaries: Record<FaultKind, string> = {
   walDir: "its log replaces its data",
   sharedData: "its data directory is in use",
   noCluster: "on an empty disk, it finds no cluster to join",
+  joinsEarly: "it finds no cluster if it starts before the others serve",
   joinList: "its list is not the cluster’s",
   noList: "it founds a cluster of its own",
   notExisting: "it founds a cluster instead of joining",
   token: "its token is not the others’",
+  misplacedPeer: "its list has the wrong URL for another member",
   list: "its list is not the others’",
   loopbackUrl: UNREACHABLE,
   notListening: UNREACHABLE,
@@ -319,6 +338,7 @@ export const checkEn = {
     warned: (summary: string) => `Even if it starts, ${summary}.`,
     ifEmpty: (summary: string) => `A fault only on an empty disk: ${summary}.`,
     exits: (summary: string) => `It exits: ${summary}.`,
+    exitsIfEarly: "It exits if it starts before the others serve. After that, it joins.",
     unknown: "Cannot tell.",
     missing: "No file.",
   },
@@ -344,6 +364,11 @@ export const checkEn = {
     otherFiles: "The correction takes the value on which most files agree.",
     list: "The correction takes the value that the list gives this member.",
     ownAddress: "The correction uses the address that the text gives this member.",
+    ownName: "The correction gives the list this member’s own name.",
+    pattern:
+      "Either side could have the typo. The correction takes the value that fits the pattern of the other members, so check it.",
+    eitherName:
+      "The text does not show which name is meant, and either works. The correction takes the one in the list.",
     ownEntries: "The correction builds the list from each member’s own name and URL.",
     memberAdd: "The correction follows the “member add” in the text.",
   } satisfies Record<Evidence, string>,
@@ -351,6 +376,8 @@ export const checkEn = {
   onlyWhenEmpty: "This matters only when the member starts without data.",
   unitMayName: " A unit that is not pasted could supply the name: Debian’s uses the host name.",
   noCorrection: "The text does not show a safe value, so there is no correction.",
+  undecided:
+    "The text does not show which of the two is right, so there is no correction. Change the wrong one wherever it stands.",
   ignored: (names: string, lines: string, count: number) =>
     `etcd ignores ${names} (${count === 1 ? "line" : "lines"} ${lines}).`,
   skipped: (lines: string, count: number) =>
@@ -372,6 +399,10 @@ export const checkEn = {
     none: (failures: readonly string[]) => `No: ${failures.join(", and ")}.`,
     unknown: (why: string) => `Cannot tell: ${why}`,
     exit: (names: string, count: number) => `${names} ${count === 1 ? "fails" : "fail"} to start`,
+    exitIfEarly: (names: string, count: number) =>
+      count === 1
+        ? `${names} exits unless it starts after that cluster serves`
+        : `${names} fail unless they start one at a time after that cluster serves`,
     wait: (names: string, count: number) => `${names} ${count === 1 ? "waits" : "wait"} for a majority`,
   },
   doubts,
@@ -384,7 +415,18 @@ export const checkEn = {
   emptyData:
     "A member that has already run keeps its old cluster. Give it a new, empty data directory, and keep the old one.",
   correct: "Apply the correction",
+  changes: (lines: string, count: number) => `It changes ${count === 1 ? "line" : "lines"} ${lines}.`,
   corrected: "Corrected.",
+  changed: (lines: string, count: number) => `Changed ${count === 1 ? "line" : "lines"} ${lines}.`,
+  remains: {
+    fault: "More remains to be fixed: see below.",
+    warning: "A warning remains: see below.",
+    missing: "The files that are not pasted may need the same change.",
+    doubt: "That may not be all: see above.",
+    name: "Check that this is the name that you meant.",
+  },
+  keepsData:
+    "Members that have already run keep the old URL. Give them new, empty data directories. Or, to keep their data, set the right URL with `etcdctl member update`, and start the member that was left out on an empty directory, with the state `existing`.",
   undo: "Undo",
   copyFile: "Copy this file",
   copyAll: "Copy the corrected text",

@@ -3,8 +3,8 @@
 
 import { visible } from "#core/etcd/flags/stray_characters.ts";
 import type { Doubt } from "../core/cannot_tell.ts";
-import { type Check, type CheckedMember, exits } from "../core/check.ts";
-import type { Fate } from "../core/cluster/judge_cluster.ts";
+import { type Check, type CheckedMember, exits, serves } from "../core/check.ts";
+import { type Correction, isComplete } from "../core/correction/correction.ts";
 import { lacksName } from "../core/member/judge_member.ts";
 import type { CheckStrings } from "./en.ts";
 import { nameOf, quotable } from "./names.ts";
@@ -12,13 +12,15 @@ import { nameOf, quotable } from "./names.ts";
 export function verdictOf(check: Check, text: CheckStrings): string {
   const { verdict, list } = text;
   const { members } = check;
-  const namesIn = (state: Fate["state"]) =>
-    members.filter(({ fate }) => fate?.state === state).map((member) => nameOf(member, check, text));
-  const serving = namesIn("serves");
-  const exiting = namesIn("exits");
-  const waiting = namesIn("waits");
+  const namesOf = (isIncluded: (member: CheckedMember) => boolean) =>
+    members.filter(isIncluded).map((member) => nameOf(member, check, text));
+  const serving = namesOf(serves);
+  const exiting = namesOf((member) => exits(member) && !joinsEarly(member));
+  const early = namesOf(joinsEarly);
+  const waiting = namesOf(({ fate }) => fate?.state === "waits");
   const failures: string[] = [];
   if (exiting.length > 0) failures.push(verdict.exit(list(exiting), exiting.length));
+  if (early.length > 0) failures.push(verdict.exitIfEarly(list(early), early.length));
   if (waiting.length > 0) failures.push(verdict.wait(list(waiting), waiting.length));
   switch (check.outcome) {
     case "forms":
@@ -36,6 +38,10 @@ export function verdictOf(check: Check, text: CheckStrings): string {
     case "unknown":
       return withoutVerdict(check, text);
   }
+}
+
+function joinsEarly({ fate }: CheckedMember): boolean {
+  return fate?.fault?.kind === "joinsEarly";
 }
 
 function withoutVerdict({ doubt, members, missing }: Check, text: CheckStrings): string {
@@ -58,6 +64,7 @@ export interface MemberResult {
 export function resultOf(member: CheckedMember, check: Check, text: CheckStrings): MemberResult {
   const { fault, doubt } = member;
   const { results, summaries } = text;
+  if (joinsEarly(member)) return { kind: "flawed", sentence: results.exitsIfEarly };
   if (exits(member)) {
     return { kind: "exits", sentence: results.exits(summaries[fault!.kind]) };
   }
@@ -101,9 +108,32 @@ export function reasonOf(check: Check, text: CheckStrings): string {
   if (lacksName(first.launch) && (flag === "name" || kind === "defaultList")) {
     return sentence + text.unitMayName;
   }
+  if (kind === "spacedBackslash") return sentence;
   const withoutComments = [flag, value, other, first.list].map((part) => part.split("#")[0]);
   const lookalike = LOOKALIKE.exec(withoutComments.join())?.[0];
   return lookalike === undefined ? sentence : sentence + text.lookalike(visible(lookalike));
+}
+
+/** What the page says once a correction is applied. `check` is of the corrected text. */
+export function afterCorrection(
+  correction: Correction,
+  check: Check,
+  text: CheckStrings,
+): { done: string; remains: string } {
+  if (isComplete(correction, check)) return { done: text.corrected, remains: "" };
+  const done = text.changed(lineRanges(correction.lines), correction.lines.length);
+  return { done, remains: text.remains[remainderOf(check)] };
+}
+
+function remainderOf({ outcome, culprits, doubt, clue }: Check): keyof CheckStrings["remains"] {
+  if (culprits.length > 0) return isWarning({ outcome, culprits }) ? "warning" : "fault";
+  if (doubt?.kind === "missing") return "missing";
+  return outcome === "forms" && clue === null ? "name" : "doubt";
+}
+
+/** Whether the first fault may leave every member serving. */
+export function isWarning({ outcome, culprits }: Pick<Check, "outcome" | "culprits">): boolean {
+  return outcome === "forms" || (outcome === "unknown" && !culprits.some(exits));
 }
 
 /** Such as "3, 7–9". */

@@ -36,11 +36,20 @@ const FORMS: Readonly<Record<string, string>> = {
   template: " Ansible、Helm 等模板，请粘贴它们生成的文件",
 };
 
+const BLANKS: Readonly<Record<string, string>> = {
+  " ": "空格",
+  "#": "空格和注释",
+  "\\t": "制表符",
+  "\\u00a0": "不换行空格",
+  "\\u3000": "全角空格",
+};
+
 const REFUSED = "有一项设置被 etcd 拒绝";
 const UNLISTED = "它的名字不在列表里";
 const UNREACHABLE = "其他成员连不上它";
 
 const summaries: CheckStrings["summaries"] = {
+  spacedBackslash: "反斜杠后的空格截断了命令",
   cut: "命令提前结束了",
   container: "Docker 无法映射它的端口",
   notYaml: "文件不是合法的 YAML",
@@ -69,10 +78,12 @@ const summaries: CheckStrings["summaries"] = {
   walDir: "日志目录会覆盖数据",
   sharedData: "数据目录已被占用",
   noCluster: "磁盘为空时，找不到可加入的集群",
+  joinsEarly: "在其他成员就绪前启动，就找不到可加入的集群",
   joinList: "它的列表与集群不符",
   noList: "会自己单独组成集群",
   notExisting: "会新建集群，而不是加入",
   token: "令牌与其他成员不同",
+  misplacedPeer: "列表里另一个成员的地址写错了",
   list: "列表与其他成员不同",
   loopbackUrl: UNREACHABLE,
   notListening: UNREACHABLE,
@@ -170,6 +181,7 @@ export const checkZh: CheckStrings = {
     warned: (summary) => `即使能启动，也有问题：${summary}。`,
     ifEmpty: (summary) => `仅在磁盘为空时有问题：${summary}。`,
     exits: (summary) => `会退出：${summary}。`,
+    exitsIfEarly: "在其他成员就绪前启动会退出，之后启动则能加入。",
     unknown: "无法判断。",
     missing: "缺少配置。",
   },
@@ -193,6 +205,9 @@ export const checkZh: CheckStrings = {
     otherFiles: "修正采用多数文件一致的值。",
     list: "修正采用列表里给这个成员的值。",
     ownAddress: "修正使用文本里给这个成员的地址。",
+    ownName: "修正把列表里的名字改成这个成员自己的名字。",
+    pattern: "两边都可能是笔误。修正采用符合其他成员规律的值，请核对。",
+    eitherName: "从文本看不出哪个名字才是本意，两个都能用。修正采用列表里的名字。",
     ownEntries: "修正用各成员自己的名字和地址生成列表。",
     memberAdd: "修正依据的是文本里的 member add。",
   },
@@ -200,6 +215,7 @@ export const checkZh: CheckStrings = {
   onlyWhenEmpty: "只有成员在没有数据时启动，这才有影响。",
   unitMayName: "没有贴出的 unit 文件也可能提供名字，例如 Debian 的 unit 文件会使用主机名。",
   noCorrection: "文本里找不到可靠的值，因此不提供修正。",
+  undecided: "从文本看不出哪一个是对的，因此不提供修正。请把错的那个在所有出现的地方都改掉。",
   ignored: (names, lines) => `etcd 会忽略 ${names}（第 ${lines} 行）。`,
   skipped: (lines) => `第 ${lines} 行不属于任何成员，这里假设不影响结果。`,
   verdict: {
@@ -213,6 +229,8 @@ export const checkZh: CheckStrings = {
     none: (failures) => `不能：${failures.join("，")}。`,
     unknown: (why) => `无法判断：${why}`,
     exit: (names) => `${names} 启动失败`,
+    exitIfEarly: (names, count) =>
+      `${names} 要等该集群就绪后再${count === 1 ? "启动，否则会退出" : "逐个启动，否则会失败"}`,
     wait: (names) => `${names} 一直等不到多数派`,
   },
   doubts: {
@@ -220,7 +238,8 @@ export const checkZh: CheckStrings = {
     limit: (limit) => `文本超出了上限（${LIMIT_TEXTS[limit]}）。`,
     variable: (name) => `这里没有定义 \`${name}\`。`,
     syntax: () => "标出的行有语法错误。",
-    backslash: () => "标出的行可能缺少反斜杠，或反斜杠后有空格。",
+    backslash: () => "标出的行可能缺少反斜杠。",
+    spacedBackslash: () => "反斜杠后的空格截断了命令，剩下的部分不一定能启动。",
     boundary: () => "看不出文件在哪里分界。",
     form: (form) => `这项检查不读取${FORMS[form]}。`,
     outside: (flag) => `标出的行设置了 \`${flag}\`。它不在任何成员的文件里，但可能属于某个成员。`,
@@ -252,6 +271,7 @@ export const checkZh: CheckStrings = {
     missing: (names) => `缺少 ${names} 的配置。`,
   },
   faults: {
+    spacedBackslash: ({ value }) => `反斜杠后面有${BLANKS[value] ?? "不可见字符"}，命令在这一行就结束了。`,
     cut: () =>
       "命令到这里就结束了，etcd 收不到下面的参数。除最后一行外，每行末尾都要有反斜杠，中间也不能夹注释。",
     container: ({ name, value, other }) =>
@@ -260,7 +280,7 @@ export const checkZh: CheckStrings = {
     unknownFlag: ({ flag, other }) => `etcd ${other} 没有 \`--${flag}\` 这个参数。`,
     noValue: ({ flag }) => `\`--${flag}\` 缺少值。`,
     strayWord({ value }) {
-      if (value.trim() === "") return "反斜杠后面有空格，命令在这一行就结束了。";
+      if (value.trim() === "") return "反斜杠让它后面的空格成了一个词，而这不是参数。";
       if (/^[A-Z]\w+=/.test(value)) return `反斜杠把 \`${value}\` 接进了命令。`;
       if (/^(true|false)$/.test(value)) {
         return `开关参数的值要写在等号后面，否则 \`${value}\` 就成了多余的词。`;
@@ -308,6 +328,8 @@ export const checkZh: CheckStrings = {
     sharedData: ({ name, value, other }) => `${name} 和 ${other} 共用数据目录 \`${value}\`，应各用一个。`,
     noCluster: () =>
       "`existing` 要求成员已有数据，或有运行中的集群可以加入。只要集群运行过，就不要改它，否则丢了数据的成员会用空的存储对外服务。",
+    joinsEarly: ({ name }) =>
+      `${name} 的状态是 \`existing\`，没有数据时，除非其他成员已在提供服务，否则它会退出。等它们就绪后再启动或重启它，它就能加入。两个这样的成员同时启动，可能会互相卡住。只有集群从未运行过，才可以改成 \`new\`。`,
     joinList: ({ name }) =>
       `${name} 的列表必须正好是集群现有成员加上它自己，即 \`member add\` 输出的那一行。`,
     noList: ({ name }) => `${name} 没有设置 \`initial-cluster\`，会自己单独组成集群。`,
@@ -316,6 +338,8 @@ export const checkZh: CheckStrings = {
       other
         ? `${name} 的令牌是 \`${value}\`，其他成员的是 \`${other}\`。`
         : "各成员的令牌不同，请改成同一个。",
+    misplacedPeer: ({ name, value, other }) =>
+      `${name} 的 \`initial-cluster\` 里写的是 \`${value}\`，那个成员公布的却是 \`${other}\`。`,
     list: ({ name, other }) =>
       other
         ? `${name} 的 \`initial-cluster\` 与其他成员不同，算出的集群 ID 也就不同。`
@@ -335,7 +359,18 @@ export const checkZh: CheckStrings = {
   alsoLines: (numbers) => `相关的行：${numbers}`,
   emptyData: "运行过的成员会记住原来的集群。请给它换一个空的数据目录，并保留旧目录。",
   correct: "应用修正",
+  changes: (lines) => `会改动第 ${lines} 行。`,
   corrected: "已修正。",
+  changed: (lines) => `已改动第 ${lines} 行。`,
+  remains: {
+    fault: "还有问题没有解决，见下文。",
+    warning: "还有一条警告，见下文。",
+    missing: "没有贴出的配置可能也要做同样的改动。",
+    doubt: "可能还有别的问题，见上文。",
+    name: "请确认这是你想要的名字。",
+  },
+  keepsData:
+    "运行过的成员会沿用旧地址，请给它们换上空的数据目录。如果要保留数据，就改用 `etcdctl member update` 设置正确的地址，再用空目录、以 `existing` 状态启动没能加入的那个成员。",
   undo: "撤销",
   copyFile: "复制这个文件",
   copyAll: "复制修正后的文本",

@@ -87,14 +87,14 @@ export function faultsWithoutVerdict(members: readonly JudgedMember[], context: 
       hasNoCluster && isJoining(member)
         ? { ...noClusterFault(member, ""), inputs: /^initial-cluster$/ }
         : null,
-      certainDisagreement(member, { members, added }),
+      certainDisagreement(member, { members, added, hosts: context.hosts }),
       isLaidOut ? attempt(() => unreachability(member, callers, machines)) : null,
     ].flatMap((found) => found instanceof CannotTell ? [] : found ?? []);
   });
 }
 
 function judge(members: readonly JudgedMember[], context: ClusterContext): ClusterVerdict {
-  const { added } = context.surroundings;
+  const { added, mentionsAddition } = context.surroundings;
   const machines = machinesOf(members, context.hosts);
   requireLayout(members, machines, context);
 
@@ -103,12 +103,19 @@ function judge(members: readonly JudgedMember[], context: ClusterContext): Clust
   const started = members.filter((member) => !exits.has(member));
   const missing = missingFrom(members, started);
   const partitions = partitionsOf(started, machines);
-  const formed = bootstrap({ running: started, partitions, added, isIncomplete: missing.length > 0 });
+  const formed = bootstrap({
+    running: started,
+    partitions,
+    added,
+    mentionsAddition,
+    isIncomplete: missing.length > 0,
+  });
   const running = formed.clusters.flatMap((cluster) => cluster.running);
   const fates = members.map((member): Fate => {
     const cluster = formed.clusters.find((one) => one.running.includes(member)) ?? null;
     if (!cluster) return { state: "exits", fault: formed.exits.get(member) ?? exits.get(member)!, cluster };
-    const fault = disagreement(member, { members, added }) ?? unreachability(member, running, machines);
+    const fault = disagreement(member, { members, added, hosts: context.hosts }) ??
+      unreachability(member, running, machines);
     return { state: hasQuorum(cluster) ? "serves" : "waits", fault, cluster };
   });
 

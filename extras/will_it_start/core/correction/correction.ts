@@ -1,25 +1,32 @@
-// Finds an edit of the pasted text that corrects its earliest fault. A correction needs evidence in the paste, and it
-// is checked like a new paste: the start must get further, and no member may be worse off.
+// Finds an edit of the pasted text that corrects its earliest fault, wherever that is written. A correction needs
+// evidence in the paste, and it is checked like a new paste: the start must get further, and no member may be worse off.
 
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
 import { type Check, checkPaste } from "../check.ts";
 import type { FaultKind } from "../fault.ts";
-import { type Member, textOf } from "../member/member.ts";
+import { linesAt } from "../marks.ts";
+import { ADVERTISE_PEER, INITIAL_CLUSTER, type Member, textOf } from "../member/member.ts";
 import { isKnown } from "../paste/traced.ts";
-import { type Edit, edited, settingEdits } from "./edits.ts";
-import { getsFurther, isHarmless, newListeners } from "./harm.ts";
+import { withCopies } from "./copies.ts";
+import { type Change, edited, editedOffsets, narrowEdits, settingEdits } from "./edits.ts";
+import { changesServingCluster, getsFurther, isHarmless, newListeners } from "./harm.ts";
 import type { Evidence, Proposal } from "./proposal.ts";
+import { referenceEdits } from "./references.ts";
 import { commonListProposal, valueProposals } from "./values.ts";
 import { writingProposals } from "./writing.ts";
 
 export interface Correction {
   /** The whole paste, corrected. */
   readonly text: string;
+  /** The lines of that text that have changed. */
+  readonly lines: readonly number[];
   readonly evidence: Evidence;
   /** The URLs beyond loopback on which members would newly listen. */
   readonly newListeners: readonly string[];
   /** Whether a member that has already run would keep its old identity despite it. */
   readonly needsEmptyData: boolean;
+  /** It changes a peer's URL in the list of a cluster that serves without that peer, and so may hold data. */
+  readonly changesServingCluster: boolean;
 }
 
 /** One proposal for each of these members, to be applied together. */
@@ -34,14 +41,32 @@ export function correctionOf(
   let best: Correction | null = null;
   let toBeat = check;
   const needsEmptyData = changesIdentity(check);
-  for (const [candidate, evidence] of candidatesFor(text, check)) {
-    const after = checkPaste(candidate, picked);
+  for (const plan of plansFor(text, check)) {
+    const carriedOut = carryOut(plan, { text, check, picked });
+    if (carriedOut === null) continue;
+    const { corrected, edits, after } = carriedOut;
     if (!isHarmless(check, after) || !getsFurther(toBeat, after)) continue;
-    best = { text: candidate, evidence, newListeners: newListeners(check, after), needsEmptyData };
+    best = {
+      text: corrected,
+      lines: linesAt(corrected, editedOffsets(edits)),
+      evidence: plan[0]!.proposal.evidence,
+      newListeners: newListeners(check, after),
+      needsEmptyData,
+      changesServingCluster: changesServingCluster(check, after),
+    };
     toBeat = after;
     if (after.culprits.length === 0) break;
   }
   return best;
+}
+
+/**
+ * Whether nothing is left to correct or to confirm.
+ * @param after is the check of the corrected text.
+ */
+export function isComplete({ evidence }: Correction, after: Check): boolean {
+  return after.outcome === "forms" && after.culprits.length === 0 && after.clue === null &&
+    evidence !== "eitherName";
 }
 
 /** A member that ran with one of these has stored another cluster, or another URL for itself. */
@@ -53,6 +78,7 @@ const IDENTITY_FAULTS: readonly FaultKind[] = [
   "notExisting",
   "token",
   "list",
+  "misplacedPeer",
   "loopbackUrl",
   "noRoute",
 ];
@@ -64,20 +90,6 @@ export function changesIdentity(check: Check): boolean {
 
 function isOverriddenByData({ culprits }: Check): boolean {
   return culprits.some(({ doubt }) => doubt?.kind === "data");
-}
-
-/** Maps each corrected text to its evidence. The smaller changes come first. */
-function candidatesFor(text: string, check: Check): Map<string, Evidence> {
-  const candidates = new Map<string, Evidence>();
-  for (const plan of plansFor(text, check)) {
-    // First only the part of a value that differs is changed, and then the whole setting is rewritten.
-    for (const isInPlace of [false, true]) {
-      const candidate = edited(text, editsOf(plan, { text, isInPlace }));
-      const isNew = candidate !== null && candidate !== text && !candidates.has(candidate);
-      if (isNew) candidates.set(candidate, plan[0]!.proposal.evidence);
-    }
-  }
-  return candidates;
 }
 
 function plansFor(text: string, check: Check): Plan[] {
@@ -95,12 +107,58 @@ function plansFor(text: string, check: Check): Plan[] {
   return [...culpritPlans, commonListPlan];
 }
 
-function editsOf(plan: Plan, { text, isInPlace }: { text: string; isInPlace: boolean }): Edit[] {
-  return plan.flatMap(({ member, proposal: { edits = [], values = {} } }) => {
-    // An open value is neither copied nor overwritten.
-    const valueEdits = Object.entries(values).flatMap(([flag, value]) =>
-      isKnown(value + textOf(member, flag)) ? settingEdits(text, { member, flag, value, isInPlace }) : []
-    );
-    return [...edits, ...valueEdits];
+interface Original {
+  readonly text: string;
+  readonly check: Check;
+  readonly picked: SetupRelease | null;
+}
+
+/** Returns null unless the edited text gives every member exactly the values of the plan. */
+function carryOut(plan: Plan, { text, check, picked }: Original) {
+  const changes = changesOf(plan, check);
+  const direct = plan.flatMap(({ proposal }) => proposal.edits ?? []);
+  const [narrow, whole] = [narrowEdits, settingEdits].map((editsFor) => {
+    const edits = changes.map((change) => editsFor(text, change));
+    return edits.every((some) => some !== null) ? edits.flat() : null;
+  });
+  const commands = check.culprits.map(({ launch }) => launch.span);
+  // A variable that another setting needs as it is cannot change, so the use of another one is tried next.
+  const ways = narrow ? [narrow, ...referenceEdits(text, narrow, commands), ...whole ? [whole] : []] : [];
+  for (const valueEdits of ways) {
+    const edits = [...direct, ...valueEdits];
+    const corrected = edited(text, edits);
+    if (corrected === null || corrected === text) continue;
+    const after = checkPaste(corrected, picked);
+    if (isAsPlanned(changes, { before: check, after })) return { corrected, edits, after };
+  }
+  return null;
+}
+
+function changesOf(plan: Plan, { members }: Check): Change[] {
+  const proposed = plan.flatMap(({ member, proposal: { values = {} } }) =>
+    Object.entries(values).map(([flag, value]) => ({ member, flag, value }))
+  );
+  // An open value is neither copied nor overwritten.
+  const isOpen = ({ member, flag, value }: Change) => !isKnown(value + textOf(member, flag));
+  return withCopies(proposed.filter((change) => !isOpen(change)), members).filter((change) =>
+    !isOpen(change)
+  );
+}
+
+/** A variable may feed more settings than were meant to change. A name, list or peer URL changes only as planned. */
+function isAsPlanned(
+  changes: readonly Change[],
+  { before, after }: { before: Check; after: Check },
+): boolean {
+  if (changes.length === 0) return true;
+  return before.members.every((member, index) => {
+    const corrected = after.members[index];
+    const planned = changes.filter((change) => change.member === member);
+    const unchanged = IDENTITY_FLAGS.filter((flag) => planned.every((change) => change.flag !== flag))
+      .map((flag) => ({ flag, value: textOf(member, flag) }));
+    return corrected &&
+      [...planned, ...unchanged].every(({ flag, value }) => textOf(corrected, flag) === value);
   });
 }
+
+const IDENTITY_FLAGS = ["name", INITIAL_CLUSTER, ADVERTISE_PEER];

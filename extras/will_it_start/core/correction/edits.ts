@@ -5,6 +5,7 @@ import { envNameOf } from "#core/etcd/flags/flag_table.ts";
 import { ADVERTISE_PEER, type Member } from "../member/member.ts";
 import type { Setting } from "../member/settings.ts";
 import type { Span } from "../paste/traced.ts";
+import { differenceEdits } from "./differences.ts";
 
 /** Replaces the characters from `from` up to `to` with `text`. */
 export interface Edit extends Span {
@@ -13,17 +14,30 @@ export interface Edit extends Span {
 
 /** Applies the edits, or returns null if they overlap. */
 export function edited(text: string, edits: readonly Edit[]): string | null {
-  // Members that share a line ask for the same edit, which is applied once.
-  const editsByContent = new Map(edits.map((edit) => [JSON.stringify(edit), edit]));
-  const distinct = [...editsByContent.values()];
   let result = "";
   let end = 0;
-  for (const edit of distinct.sort((a, b) => a.from - b.from)) {
+  for (const edit of inOrder(edits)) {
     if (edit.from < end || edit.to < edit.from) return null;
     result += text.slice(end, edit.from) + edit.text;
     end = edit.to;
   }
   return result + text.slice(end);
+}
+
+/** Where each edit begins in the edited text. */
+export function editedOffsets(edits: readonly Edit[]): number[] {
+  let growth = 0;
+  return inOrder(edits).map(({ from, to, text }) => {
+    const offset = from + growth;
+    growth += text.length - (to - from);
+    return offset;
+  });
+}
+
+/** Members that share a line ask for the same edit, which counts once. */
+function inOrder(edits: readonly Edit[]): Edit[] {
+  const editsByContent = new Map(edits.map((edit) => [`${edit.from} ${edit.to} ${edit.text}`, edit]));
+  return [...editsByContent.values()].sort((a, b) => a.from - b.from);
 }
 
 export function insertion(at: number, text: string): Edit {
@@ -34,19 +48,28 @@ export interface Change {
   readonly member: Member;
   readonly flag: string;
   readonly value: string;
-  /** Rewrites the setting itself. Otherwise only the part that differs changes, which may be in a variable. */
-  readonly isInPlace: boolean;
 }
 
-/** No format needs quotes around these characters. Any other value is left for the user to write. */
-const PLAIN = /^[\w.,:/=@+-]+$/;
+/** No format needs quotes around these characters. Any other text is left for the user to write. */
+const PLAIN = /^[\w.,:/=@+-]*$/;
 
-/** Returns no edit if the member has the value already, or if it cannot be written safely. */
-export function settingEdits(text: string, change: Change): Edit[] {
+/**
+ * Changes only what differs, where that is written, which may be in a variable.
+ * @returns null if the value cannot be written safely.
+ */
+export function narrowEdits(text: string, change: Change): Edit[] | null {
   const given = change.member.settings.get(change.flag);
-  if (given?.value.text === change.value || !PLAIN.test(change.value)) return [];
+  const edits = given && differenceEdits(given.value, change.value);
+  return edits?.every((edit) => PLAIN.test(edit.text)) ? edits : settingEdits(text, change);
+}
+
+/** Adds the setting, or writes it anew. That also suits a value that a parser has changed, as by folding lines. */
+export function settingEdits(text: string, change: Change): Edit[] | null {
+  const given = change.member.settings.get(change.flag);
+  if (given?.value.text === change.value) return [];
+  if (!PLAIN.test(change.value)) return null;
   if (given === undefined) return uncommentEdits(change) ?? additionEdits(text, change);
-  return change.isInPlace ? rewriteEdits(text, { given, change }) : narrowEdits(given, change.value);
+  return rewriteEdits(text, { given, change });
 }
 
 /** Removes the `#` from a line that already has the value. */
@@ -61,33 +84,16 @@ function uncommentEdits(change: Change): Edit[] | undefined {
 /** `--name db1`, as opposed to `--name=db1`. */
 const FLAG_AND_SPACE = /^["']?--?[\w-]+ /;
 
-function rewriteEdits(text: string, { given, change }: { given: Setting; change: Change }): Edit[] {
-  const { whole, value: old } = given;
+/** Returns null for a setting that uses a variable, because the mistake would stay in that. */
+function rewriteEdits(text: string, { given, change }: { given: Setting; change: Change }): Edit[] | null {
   const { flag, value } = change;
   // Only a flag has a `whole`. For a variable or a YAML key, the value alone is replaced.
-  if (whole === undefined) return old.written ? [{ ...old.written, text: value }] : [];
-  const separator = FLAG_AND_SPACE.test(text.slice(whole.from, whole.to)) ? " " : "=";
-  return [{ ...whole, text: `--${flag}${separator}${value}` }];
-}
-
-/**
- * Replaces only the part that differs, and keeps the start and the end that both values have. At least one old
- * character is replaced, because its offset tells where in the paste the edit belongs.
- */
-function narrowEdits({ value: old }: Setting, value: string): Edit[] {
-  const keptMax = Math.min(old.text.length - 1, value.length);
-  let startLength = 0;
-  while (startLength < keptMax && old.text[startLength] === value[startLength]) startLength++;
-  let endLength = 0;
-  while (startLength + endLength < keptMax && old.text.at(-1 - endLength) === value.at(-1 - endLength)) {
-    endLength++;
-  }
-  const offsets = old.at.slice(startLength, old.text.length - endLength);
-  const from = offsets[0] ?? -1;
-  // The part may be assembled from several places, such as two variables. One edit cannot replace that.
-  const isContiguous = from >= 0 && offsets.every((offset, index) => offset === from + index);
-  if (!isContiguous) return [];
-  return [{ from, to: from + offsets.length, text: value.slice(startLength, value.length - endLength) }];
+  const span = given.whole ?? given.value.written;
+  const written = span ? text.slice(span.from, span.to) : "";
+  if (span === undefined || written.includes("$")) return null;
+  if (given.whole === undefined) return [{ ...span, text: value }];
+  const separator = FLAG_AND_SPACE.test(written) ? " " : "=";
+  return [{ ...span, text: `--${flag}${separator}${value}` }];
 }
 
 /** A setting, with the text of its line before and after its start. */
@@ -98,10 +104,10 @@ interface Neighbour {
 }
 
 /** Writes a new setting before a neighbour, in that one's style. */
-function additionEdits(text: string, change: Change): Edit[] {
+function additionEdits(text: string, change: Change): Edit[] | null {
   const { settings } = change.member;
   const setting = settings.get(ADVERTISE_PEER) ?? settings.get("name");
-  if (setting === undefined) return [];
+  if (setting === undefined) return null;
   const { at, source } = setting;
   const lineStart = text.lastIndexOf("\n", at) + 1;
   const [restOfLine = ""] = text.slice(at).split("\n", 1);

@@ -5,7 +5,7 @@ import type { Endpoint } from "#core/etcd/flags/urls.ts";
 import { type Check, type CheckedMember, exits, serves } from "../check.ts";
 import { FAULT_KINDS, rankOf } from "../fault.ts";
 import { isLocal, isWildcard } from "../member/hosts.ts";
-import { LISTEN_FLAGS, type Member, URL_FLAGS } from "../member/member.ts";
+import { advertisedUrls, LISTEN_FLAGS, LISTEN_PEER, type Member, URL_FLAGS } from "../member/member.ts";
 
 export function isHarmless(before: Check, after: Check): boolean {
   // "missing" only says that some listed members are not pasted, which shows once the pasted ones start.
@@ -20,13 +20,29 @@ export function isHarmless(before: Check, after: Check): boolean {
     if (exits(corrected) && !exits(old)) return false;
     if (serves(old) && !serves(corrected)) return false;
     // A member with data keeps its cluster ID, so a healthy one must not get another.
-    const isHealthy = !wasSplit && serves(old) && old.fault === null;
+    const isHealthy = !wasSplit && serves(old) && old.fault === null && !excludesPeer(old, before);
     if (isHealthy && corrected.fate!.cluster!.id !== old.fate!.cluster!.id) return false;
     return staysReachable(old, corrected);
   });
 }
 
-/** No address becomes loopback, and no TLS is lost. A member that ran also keeps every URL that it had. */
+/** Whether its list has a wrong entry for a member that stays outside the cluster, and so has the mistake too. */
+function excludesPeer(member: CheckedMember, { members }: Check): boolean {
+  return members.some((peer) => {
+    const entry = member.entries.get(peer.name);
+    return !serves(peer) && entry !== undefined && entry.join() !== advertisedUrls(peer).join();
+  });
+}
+
+/** Whether members that serve without such a peer get another cluster. If they have data, they keep the old one. */
+export function changesServingCluster(before: Check, after: Check): boolean {
+  return before.members.some((old, index) =>
+    serves(old) && excludesPeer(old, before) &&
+    after.members[index]!.fate?.cluster?.id !== old.fate!.cluster!.id
+  );
+}
+
+/** No address becomes loopback, and no TLS is lost. A member that ran also keeps every URL that is not at fault. */
 function staysReachable(old: CheckedMember, corrected: Member): boolean {
   const given = URL_FLAGS.filter((flag) => old.settings.has(flag));
   return given.every((flag) => {
@@ -36,7 +52,10 @@ function staysReachable(old: CheckedMember, corrected: Member): boolean {
     if (before.some(isReachable) && !after.some(isReachable)) return false;
     if (before.some(hasTls) && !after.some(hasTls)) return false;
     const keptUrls = after.map(({ url }) => url);
-    return exits(old) || before.every(({ url }) => keptUrls.includes(url));
+    // A member in doubt may not have run, and no peer dials a listener at fault.
+    const mayChange = exits(old) || old.fault?.kind === "urlNotListed" ||
+      (old.fault?.kind === "notListening" && flag === LISTEN_PEER);
+    return mayChange || before.every(({ url }) => keptUrls.includes(url));
   });
 }
 

@@ -11,6 +11,12 @@ export type Evidence =
   | "list"
   /** The member's other settings, or a line of /etc/hosts, give it this address. */
   | "ownAddress"
+  /** The rest of the paste supports the member's own name against the list's. */
+  | "ownName"
+  /** Of two values, this one continues the series of the other members', such as db1, db2, db3. */
+  | "pattern"
+  /** The paste does not show which of two names is meant, and either works. */
+  | "eitherName"
   /** The list is made of each member's own name and URL. */
   | "ownEntries"
   /** The paste has the `member add` for it. */

@@ -60,6 +60,8 @@ function syntaxEdits(faulty: FaultyMember): Edit[] {
   const { kind, flag, value, other: expectedType, places: [at = 0] } = member.fault!;
   const readingFaults = member.readingFaults.filter((one) => one.kind === kind);
   switch (kind) {
+    case "spacedBackslash":
+      return member.launch.spacedBackslashes!.map(({ surplus }) => ({ ...surplus, text: "" }));
     case "cut":
     case "lostFlags":
       return backslashEdits(text, at + 1);
@@ -94,7 +96,7 @@ function syntaxEdits(faulty: FaultyMember): Edit[] {
   }
 }
 
-/** The rest of the line, with a backslash that a space has disabled, and any blank lines after it. */
+/** The rest of the line, with its backslash if it has one, and any blank lines after it. */
 const LINE_END = /^[ \t]*\\?\s*(?=\n[ \t]*-)/;
 
 /** A here-document doubles the backslash that continues a line. */
@@ -128,7 +130,6 @@ function spellingEdits({ text, member, release }: FaultyMember): Edit[] {
 /** A line of a unit file, such as `Restart=always`. */
 const DIRECTIVE = /^[A-Z]\w+=/;
 const CONTINUATION = /[ \t]*\\+/;
-const LEADING_BLANKS = /^[ \t]*/;
 
 /** Fixes the gap before a word that is no flag. */
 function gapEdits({ text, member }: FaultyMember, stray: Fault): Edit[] {
@@ -140,12 +141,6 @@ function gapEdits({ text, member }: FaultyMember, stray: Fault): Edit[] {
   if (previousEnd === undefined || wordStart < previousEnd) return [];
   const gap = { from: previousEnd, to: wordStart };
 
-  // Blanks after a backslash: the shell reads the first as a word, and the line does not continue.
-  if (word === " ") {
-    const from = wordStart + 1;
-    const blanks = LEADING_BLANKS.exec(text.slice(from))![0];
-    return [{ from, to: from + blanks.length, text: "" }];
-  }
   // `--client-cert-auth true` becomes `--client-cert-auth=true`.
   if (word === "true" || word === "false") return [{ ...gap, text: "=" }];
   // `a=URL, b=URL` and `--name= a` lose their space.

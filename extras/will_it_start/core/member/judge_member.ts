@@ -10,9 +10,10 @@ import { startOf, type Traced } from "../paste/traced.ts";
 import type { Hosts } from "./hosts.ts";
 import { hasOutlines, hasSeparateUrls, type Member, memberOf, usesDiscovery } from "./member.ts";
 import { listenerWarning, UNSERVED_URL_CHECKS } from "./listeners.ts";
-import { listFault, repeatedUrlFault } from "./own_entry.ts";
+import { listFault, misspeltHostWarning, repeatedUrlFault } from "./own_entry.ts";
 import { CONFIG_CHECKS, ownPortFault, walFault } from "./refusals.ts";
 import { type ReadSettings, readSettings } from "./settings.ts";
+import { blameSpacedBackslash } from "./spaced_backslash.ts";
 import { unmodelledDoubts } from "./unmodelled.ts";
 
 export interface JudgedMember extends Member, Judgement {
@@ -53,6 +54,7 @@ export function judgeMember(launch: Launch, context: Context): JudgedMember {
     judgement = { exit: null, warning, doubts: [...judgement.doubts, excuse] };
   }
   judgement = blameLostFlags(judgement, launch);
+  judgement = blameSpacedBackslash(judgement, member);
   return { ...member, ...judgement, readingFaults: faults, ignored };
 }
 
@@ -75,7 +77,11 @@ function judge(member: Member, read: Pick<ReadSettings, "faults" | "doubts">, co
   const hasList = !usesDiscovery(member);
   const refusal = hasList ? firstCertain(listFault, repeatedUrlFault, walFault) : firstCertain(walFault);
   const exit = likelierFault(refusal, firstCertain(ownPortFault));
-  const warning = (hasList ? firstCertain(listenerWarning) : null) ?? firstCertain(...UNSERVED_URL_CHECKS);
+  const misspelt = hasList && doubts.some(({ kind }) => kind === "resolve")
+    ? misspeltHostWarning(member)
+    : null;
+  const warning = misspelt ?? (hasList ? firstCertain(listenerWarning) : null) ??
+    firstCertain(...UNSERVED_URL_CHECKS);
   return { exit, warning, doubts };
 }
 

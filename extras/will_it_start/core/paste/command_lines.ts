@@ -2,7 +2,7 @@
 
 import { FLAGS_BY_NAME } from "#core/etcd/flags/flag_table.ts";
 import { dedented, indentOf, isBlank, isFence, isSeparator } from "./lines.ts";
-import { join, slice, type Traced, trim } from "./traced.ts";
+import { slice, type Traced, trim } from "./traced.ts";
 import { hasOpenQuote } from "./words.ts";
 
 const PROMPTS = [
@@ -90,10 +90,7 @@ interface CommandStart {
 /** Returns the lines of a command, with its continuation lines, its here-document, or the body of its loop. */
 export function commandAt(lines: readonly Traced[], { at, firstLine }: CommandStart): Traced[] {
   const indent = indentOf(lines[at]!);
-  const trimmedText = trim(lines[at]!).text;
-  const hasPrompt = trimmedText !== firstLine.text;
-  // A space after a backslash matters, so the first line gets its trailing blanks back.
-  const trailingBlanks = slice(lines[at]!, indent.length + trimmedText.length);
+  const hasPrompt = trim(lines[at]!).text !== firstLine.text;
 
   const taken: Traced[] = [];
   // The word that ends the here-document, while one is open.
@@ -103,9 +100,7 @@ export function commandAt(lines: readonly Traced[], { at, firstLine }: CommandSt
   // The lines since a quote was opened, while it is open.
   let openQuote = "";
   for (let next = at; next < lines.length; next++) {
-    const line = next === at
-      ? join([firstLine, trailingBlanks])
-      : withoutSecondaryPrompt(dedented(lines[next]!, indent), hasPrompt);
+    const line = next === at ? firstLine : withoutSecondaryPrompt(dedented(lines[next]!, indent), hasPrompt);
     const isCutOff = delimiter === undefined && (taken.length >= COMMAND_LINES_MAX || isSeparator(line.text));
     if (next > at && (isCutOff || isFence(line.text))) break;
 

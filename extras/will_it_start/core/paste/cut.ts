@@ -12,6 +12,7 @@ import { commentedOutIn, isComment, linesOf } from "./lines.ts";
 import { isLogLine, type Log, withoutLog } from "./logs.ts";
 import { launchesOf } from "./pairing.ts";
 import { readBlocks, type Reading } from "./reader.ts";
+import { withoutSpacedBackslashes, withSpacedBackslashes } from "./spaced_backslashes.ts";
 import { addedBy, type Surroundings, surroundingsOf } from "./surroundings.ts";
 import { endOf, type Span, startOf, type Traced } from "./traced.ts";
 
@@ -44,12 +45,18 @@ const CONTINUED_AFTER_HASH = new RegExp(
   "m",
 );
 
+function cutWithinLimits(text: string): Cut {
+  const { paste: written, log } = withoutLog(text);
+  const { paste, spaced } = withoutSpacedBackslashes(written);
+  const cut = cutWithPrompts(paste, log);
+  return { ...cut, launches: cut.launches.map((launch) => withSpacedBackslashes(launch, spaced)) };
+}
+
 /**
  * A leading `#` may be a comment or root's prompt. It is read as a prompt if a command after it continues on a line
  * without one, or if the paste has no member otherwise.
  */
-function cutWithinLimits(text: string): Cut {
-  const { paste, log } = withoutLog(text);
+function cutWithPrompts(paste: Traced, log: Log): Cut {
   const budget = new ExpansionBudget();
   if (CONTINUED_AFTER_HASH.test(paste.text)) return cutOf(paste, { isHashPrompt: true, budget, log });
   const withComments = cutOf(paste, { isHashPrompt: false, budget, log });

@@ -5,6 +5,7 @@
 import { FLAGS_BY_NAME } from "#core/etcd/flags/flag_table.ts";
 import type { Doubt } from "../cannot_tell.ts";
 import type { ExpansionBudget } from "./budget.ts";
+import type { SpacedBackslash } from "./spaced_backslashes.ts";
 import type { Span, Traced } from "./traced.ts";
 import { scalarsOf, type YamlMap } from "./yaml_tree.ts";
 
@@ -34,6 +35,8 @@ export interface Launch {
   readonly host?: string;
   /** The offset at which a line lacks its backslash, so that the flags after it are lost. */
   readonly cutAt?: number;
+  /** The backslashes that a blank disables. The other fields are read as if they continued their lines. */
+  readonly spacedBackslashes?: readonly SpacedBackslash[];
   /** The command runs Flotilla's member, which accepts more than etcd. */
   readonly isFlotilla?: boolean;
   /** The settings in its file that a `#` disables. */

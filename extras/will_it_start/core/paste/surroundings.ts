@@ -11,6 +11,8 @@ export interface Surroundings {
   readonly records: readonly SrvRecord[];
   /** The members that `etcdctl member add` commands announce. */
   readonly added: readonly AddedMember[];
+  /** It has such a command, or prose or a comment that speaks of one. */
+  readonly mentionsAddition: boolean;
   /** The cluster size with which a discovery token is created, or null if the paste does not show it. */
   readonly discoverySize: number | null;
   readonly releases: readonly NamedRelease[];
@@ -53,6 +55,8 @@ const RELEASE =
 const DISCOVERY_SIZE = /(?:_config\/size\b.*value|\/new\?size)=(?<size>\d{1,2})\b/;
 /** `etcdctl member add db2 --peer-urls=URLS`, or without the flag in the v2 API */
 const MEMBER_ADD = / member add (?:.{0,500}--peer-urls[= ]|\S+ )(?<urls>http\S+)/;
+/** "after member add", or the "Member … added to cluster" that it prints. */
+const ADDITION = /\bmember add\b|\badded to (?:the )?cluster\b/i;
 
 interface Sources {
   /** The lines of prose and comments. */
@@ -72,6 +76,7 @@ export function surroundingsOf({ remarks, commands, releaseHints }: Sources): Su
     hosts: remarks.flatMap(hostsIn),
     records: remarks.flatMap(recordsIn),
     added: [...additionsByUrls.values()].map(([first]) => first!),
+    mentionsAddition: additions.length > 0 || remarks.some(({ text }) => ADDITION.test(text)),
     discoverySize: sizes.length > 0 ? Number(sizes.at(-1)) : null,
     releases: releaseHints.flatMap(releasesIn),
     remarks: remarks.filter(({ text }) => !isLogLine(text) && !hasSetting(text) && !HOSTS_LINE.test(text)),
