@@ -46,6 +46,7 @@ pageTest(
     await expect(box).toHaveValue(CORRECT);
 
     await box.fill(withTypo);
+    await expect(page.locator(".line.marked").filter({ hasText: "10.7.0.31" })).toHaveCount(3);
     await apply.click();
     await expect(verdictOf(page)).toHaveText("Yes: all three form one cluster.");
     await expect(note).toHaveText(/Corrected\..*etcdctl member update/s);

@@ -155,3 +155,22 @@ Deno.test("a variable is never replaced by a literal", () => {
   assert.equal(checkPaste(text).culprits[0]!.fault!.kind, "token");
   assert.doesNotMatch(correct(text)?.text ?? "", /token trial/);
 });
+
+Deno.test("a published client port is no evidence for a list that has it", () => {
+  const compose = STYLES.compose.write(machinesOf("host names", 3));
+  const valid = compose.replace("    command:", "    ports: [2379:2379]\n$&");
+
+  assert.equal(
+    correct(
+      valid.replaceAll("infra0=http://node0.example.test:2380", "infra0=http://node0.example.test:2379"),
+    )?.text,
+    valid,
+  );
+});
+
+Deno.test("a name that is spelt like another member's is preferred, on either side", () => {
+  const valid = FILES.replaceAll("kv0", "master");
+
+  assert.equal(correct(valid.replaceAll("kv2=", "vk2="))?.text, valid);
+  assert.equal(correct(valid.replace('"kv2"', '"vk2"'))?.text, valid);
+});

@@ -3,6 +3,7 @@
 import { tick } from "svelte";
 import { SETUP_RELEASES } from "#core/etcd/setup/form.ts";
 import { checkPaste } from "../core/check.ts";
+import { correctionOf } from "../core/correction/correction.ts";
 import { linesAt, markedLines } from "../core/marks.ts";
 import CodeText from "#web/kit/CodeText.svelte";
 import CheckPicture from "./CheckPicture.svelte";
@@ -24,6 +25,7 @@ let box: PasteBox;
 const isEmpty = $derived(pasted.text.trim() === "");
 const check = $derived(checkPaste(pasted.text, pasted.release));
 const lines = $derived(markedLines(pasted.text, check));
+const correction = $derived(correctionOf(pasted.text, check, pasted.release));
 const bands = $derived(labelledBands(pasted.text, check, text));
 // A clue is a line of a pasted log that shows a cause which the settings cannot show.
 const clue = $derived(check.clue);
@@ -74,7 +76,7 @@ function open(example: string): void {
       bind:this={box}
       value={pasted.text}
       {bands}
-      marked={[...lines, ...clueLines]}
+      marked={[...lines, ...(correction?.oldLines ?? []), ...clueLines]}
       unreadLabel={text.bands.unread}
       placeholder={text.placeholder}
       onedit={edit} />
@@ -113,7 +115,7 @@ function open(example: string): void {
     <div class="vstack gap-12">
       {#if check.doubt}<DoubtNote doubt={check.doubt} {text} ongo={goTo} />{/if}
       {#if check.members.length > 0}<MemberResults {check} {text} ongo={goTo} />{/if}
-      <FaultNote {check} {text} onreveal={(line) => box.reveal(line)} ongo={goTo} />
+      <FaultNote {check} {correction} {text} onreveal={(line) => box.reveal(line)} ongo={goTo} />
       {#if check.outcome === "forms" && !clue}<NextSteps {check} {text} />{/if}
       {#if isEmpty || (areFatesKnown && !clue)}<CheckPicture {check} {text} />{/if}
       <NotChecked {check} {text} />

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Shows the first fault in a pasted etcd configuration: its line, the reason, and a correction with a preview of the
 // lines that it would write. After a correction, it offers to undo it or to copy the result.
-import { changesIdentity, type Correction, correctionOf } from "../core/correction/correction.ts";
+import { changesIdentity, type Correction } from "../core/correction/correction.ts";
 import { isUndecided } from "../core/correction/disputes.ts";
 import type { Check } from "../core/check.ts";
 import { linesAt } from "../core/marks.ts";
@@ -18,11 +18,12 @@ import { afterCorrection, isWarning, lineRanges, reasonOf } from "./verdict.ts";
 
 interface Props {
   readonly check: Check;
+  readonly correction: Correction | null;
   readonly text: CheckStrings;
   readonly onreveal: (line: number) => void;
   readonly ongo: (line: number) => void;
 }
-let { check, text, onreveal, ongo }: Props = $props();
+let { check, correction, text, onreveal, ongo }: Props = $props();
 const page = getPage();
 let undoButton: HTMLElement | undefined = $state();
 let correctButton: HTMLElement | undefined = $state();
@@ -31,7 +32,6 @@ const PREVIEW_LINES_MAX = 3;
 const faultPlaces = $derived(check.culprits.flatMap(({ fault }) => fault!.places));
 const lines = $derived(linesAt(pasted.text, faultPlaces));
 const reason = $derived(reasonOf(check, text));
-const correction = $derived(correctionOf(pasted.text, check, pasted.release));
 const newLines = $derived(correction ? addedLines(pasted.text, correction.text) : []);
 const newListenersAsCode = $derived(correction?.newListeners.map((url) => `\`${quotable(url)}\``) ?? []);
 const file = $derived(pasted.corrected && changedFile(pasted.corrected.before, pasted.text, check));
@@ -98,12 +98,14 @@ async function undo({ detail: clickCount }: MouseEvent): Promise<void> {
         </span>{/if}
     </p>
     <p class="bold text-md"><CodeText text={reason} /></p>
-    {#if changesIdentity(check)}<p class="sub"><CodeText text={dataAdvice(correction)} /></p>{/if}
+    {#if changesIdentity(check) && !pasted.corrected?.correction.needsEmptyData}<p class="sub">
+        <CodeText text={dataAdvice(correction)} />
+      </p>{/if}
     {#if correction}
-      <p>
-        {text.evidence[correction.evidence]}
-        {text.changes(lineRanges(correction.lines), correction.lines.length)}
-      </p>
+      <p>{text.evidence[correction.evidence]}</p>
+      {#if correction.oldLines.length > 0}
+        <p>{text.changes(lineRanges(correction.oldLines), correction.oldLines.length)}</p>
+      {/if}
       {#if correction.newListeners.length > 0}
         <p>
           <CodeText text={text.listensMore(text.list(newListenersAsCode))} />

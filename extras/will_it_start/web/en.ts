@@ -168,7 +168,7 @@ const faults: Record<FaultKind, (facts: Facts) => string> = {
   noCluster: () =>
     "`existing` needs the member’s data, or a running cluster to join. If the cluster has ever run, keep this state: members that have lost their data would otherwise serve an empty store.",
   joinsEarly: ({ name }) =>
-    `${name} has the state \`existing\`, so without data it exits unless the others already serve. Start it after them, or start it again then, and it joins. Two such members that start together can block each other. Use \`new\` only if this cluster has never run.`,
+    `${name} has the state \`existing\`, so without data it exits unless the others already serve. Start it after them, or start it again then, and it joins. Use \`new\` only if this cluster has never run.`,
   joinList: ({ name }) =>
     `The list of ${name} must be the cluster’s members and ${name} itself, as \`member add\` prints it.`,
   noList: ({ name }) => `${name} has no \`initial-cluster\`, so it founds a cluster of its own.`,
@@ -426,7 +426,7 @@ export const checkEn = {
     name: "Check that this is the name that you meant.",
   },
   keepsData:
-    "Members that have already run keep the old URL. Give them new, empty data directories. Or, to keep their data, set the right URL with `etcdctl member update`, and start the member that was left out on an empty directory, with the state `existing`.",
+    "Members that have already run keep the old URL. Give them new, empty data directories, and keep the old ones. Or, to keep their data, set the right URL with `etcdctl member update`, and start the member that was left out on an empty directory, with the state `existing`.",
   undo: "Undo",
   copyFile: "Copy this file",
   copyAll: "Copy the corrected text",

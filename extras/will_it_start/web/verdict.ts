@@ -121,7 +121,7 @@ export function afterCorrection(
   text: CheckStrings,
 ): { done: string; remains: string } {
   if (isComplete(correction, check)) return { done: text.corrected, remains: "" };
-  const done = text.changed(lineRanges(correction.lines), correction.lines.length);
+  const done = text.changed(lineRanges(correction.newLines), correction.newLines.length);
   return { done, remains: text.remains[remainderOf(check)] };
 }
 

@@ -329,7 +329,7 @@ export const checkZh: CheckStrings = {
     noCluster: () =>
       "`existing` 要求成员已有数据，或有运行中的集群可以加入。只要集群运行过，就不要改它，否则丢了数据的成员会用空的存储对外服务。",
     joinsEarly: ({ name }) =>
-      `${name} 的状态是 \`existing\`，没有数据时，除非其他成员已在提供服务，否则它会退出。等它们就绪后再启动或重启它，它就能加入。两个这样的成员同时启动，可能会互相卡住。只有集群从未运行过，才可以改成 \`new\`。`,
+      `${name} 的状态是 \`existing\`，没有数据时，除非其他成员已在提供服务，否则它会退出。等它们就绪后再启动或重启它，它就能加入。只有集群从未运行过，才可以改成 \`new\`。`,
     joinList: ({ name }) =>
       `${name} 的列表必须正好是集群现有成员加上它自己，即 \`member add\` 输出的那一行。`,
     noList: ({ name }) => `${name} 没有设置 \`initial-cluster\`，会自己单独组成集群。`,
@@ -370,7 +370,7 @@ export const checkZh: CheckStrings = {
     name: "请确认这是你想要的名字。",
   },
   keepsData:
-    "运行过的成员会沿用旧地址，请给它们换上空的数据目录。如果要保留数据，就改用 `etcdctl member update` 设置正确的地址，再用空目录、以 `existing` 状态启动没能加入的那个成员。",
+    "运行过的成员会沿用旧地址，请给它们换上空的数据目录，并保留旧目录。如果要继续使用这些数据，就改用 `etcdctl member update` 设置正确的地址，再用空目录、以 `existing` 状态启动没能加入的那个成员。",
   undo: "撤销",
   copyFile: "复制这个文件",
   copyAll: "复制修正后的文本",

@@ -63,7 +63,8 @@ export function urlTypoOf(dispute: UrlDispute, paste: Paste): Typo | null {
   const parts = URL_PARTS.filter((part) => advertised[part] !== listed[part]);
   const typos = parts.map((part) => {
     const shown = sideShownFor(part, dispute, paste);
-    if (shown !== null || hasOtherEntry) return shown && { side: shown, isByPattern: false };
+    if (shown !== null) return { side: shown, isByPattern: false };
+    if (hasOtherEntry) return null;
     if (isAnothers(listed)) return { side: "list", isByPattern: false } as const;
     return typoByVotes(repetitionVote(part, dispute), urlPatternVote(part, dispute, paste));
   });
@@ -71,7 +72,7 @@ export function urlTypoOf(dispute: UrlDispute, paste: Paste): Typo | null {
   return areUnanimous ? typos.find((typo) => typo!.isByPattern) ?? typos[0] ?? null : null;
 }
 
-/** The side that a fact contradicts: the member's container, its listener, or another member's list. */
+/** The side that a fact contradicts, such as the member's container, its listener, or another member's list. */
 function sideShownFor(part: UrlPart, dispute: UrlDispute, { members, hosts }: Paste): Typo["side"] | null {
   const { member, advertised, listed } = dispute;
   const has = (url: Endpoint) => (own: Endpoint) =>
@@ -83,18 +84,21 @@ function sideShownFor(part: UrlPart, dispute: UrlDispute, { members, hosts }: Pa
     );
   const isUsedByOwn = (url: Endpoint, flag: UrlFlag) =>
     member.settings.has(flag) && member.urls[flag].some(has(url));
-  const isPublished = ({ port }: Endpoint) => container?.ports.some(({ outer }) => outer === port) === true;
+  const peerPorts = member.urls[LISTEN_PEER].map(({ port }) => port);
+  const isPublished = ({ host, port }: Endpoint) =>
+    !hasHost(container, host) &&
+    (container?.ports ?? []).some(({ outer, inner }) => outer === port && peerPorts.includes(inner));
   const shownByOne = (isRight: (url: Endpoint) => boolean) => {
     if (isRight(advertised) === isRight(listed)) return null;
     return isRight(listed) ? "member" : "list";
   };
 
-  const byMachine = part === "host"
-    ? shownByOne(({ host }) => hasHost(container, host)) ??
-      shownByOne(({ host }) => isReachable(host, member))
-    : part === "port" && isPublished(listed) !== isPublished(advertised)
-    ? shownByOne(isPublished)
-    : null;
+  const byMachine = {
+    scheme: null,
+    host: shownByOne(({ host }) => hasHost(container, host)) ??
+      shownByOne(({ host }) => isReachable(host, member)),
+    port: shownByOne(isPublished),
+  }[part];
   if (byMachine !== null) return byMachine;
   // Each side is expected to agree with itself, so only support from the other side counts.
   if (isUsedByOwn(listed, LISTEN_PEER)) return "member";

@@ -8,18 +8,21 @@ import { linesAt } from "../marks.ts";
 import { ADVERTISE_PEER, INITIAL_CLUSTER, type Member, textOf } from "../member/member.ts";
 import { isKnown } from "../paste/traced.ts";
 import { withCopies } from "./copies.ts";
-import { type Change, edited, editedOffsets, narrowEdits, settingEdits } from "./edits.ts";
+import { type Change, narrowEdits, settingEdits } from "./edits.ts";
 import { changesServingCluster, getsFurther, isHarmless, newListeners } from "./harm.ts";
 import type { Evidence, Proposal } from "./proposal.ts";
 import { referenceEdits } from "./references.ts";
+import { edited, editedOffsets } from "./text_edits.ts";
 import { commonListProposal, valueProposals } from "./values.ts";
 import { writingProposals } from "./writing.ts";
 
 export interface Correction {
   /** The whole paste, corrected. */
   readonly text: string;
-  /** The lines of that text that have changed. */
-  readonly lines: readonly number[];
+  /** The lines of the original on which it replaces something. */
+  readonly oldLines: readonly number[];
+  /** The lines of the corrected text that are changed or new. */
+  readonly newLines: readonly number[];
   readonly evidence: Evidence;
   /** The URLs beyond loopback on which members would newly listen. */
   readonly newListeners: readonly string[];
@@ -48,7 +51,8 @@ export function correctionOf(
     if (!isHarmless(check, after) || !getsFurther(toBeat, after)) continue;
     best = {
       text: corrected,
-      lines: linesAt(corrected, editedOffsets(edits)),
+      oldLines: linesAt(text, edits.filter(({ from, to }) => from < to).map(({ from }) => from)),
+      newLines: linesAt(corrected, editedOffsets(edits)),
       evidence: plan[0]!.proposal.evidence,
       newListeners: newListeners(check, after),
       needsEmptyData,

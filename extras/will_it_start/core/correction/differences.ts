@@ -1,7 +1,7 @@
 // Finds the edits that turn a value into another where its characters are written, which may be in several variables.
 
 import { matches, slice, type Traced } from "../paste/traced.ts";
-import type { Edit } from "./edits.ts";
+import type { Edit } from "./text_edits.ts";
 
 /** A value is compared by its items, then by their words, and last by characters. */
 const ITEM = /,|[^,]+/g;

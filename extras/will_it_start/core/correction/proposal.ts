@@ -1,6 +1,6 @@
 // A proposal is a possible correction of one member's settings. Its evidence says what in the pasted text supports it.
 
-import type { Edit } from "./edits.ts";
+import type { Edit } from "./text_edits.ts";
 
 export type Evidence =
   /** Only the way in which a value is written changes. */

@@ -2,7 +2,7 @@
 // finds the edits that would use the other variable.
 
 import type { Span } from "../paste/traced.ts";
-import { type Edit, edited } from "./edits.ts";
+import { type Edit, edited } from "./text_edits.ts";
 
 /** `NAME=value`, also with quotes or after `export`, if the value has no variable. */
 const DEFINITION = /(?<![\w-])(?<name>[A-Za-z_]\w{0,80})=["']?(?<value>[^\s"'$;]+)(?=["'\s;]|$)/dg;

@@ -11,8 +11,9 @@ import { flagsOf } from "../member/etcd_flags.ts";
 import { INITIAL_CLUSTER, URL_FLAGS } from "../member/member.ts";
 import { valuesOf } from "../paste/launch.ts";
 import { endOf, startOf } from "../paste/traced.ts";
-import { type Edit, insertion, removal } from "./edits.ts";
+import { removal } from "./edits.ts";
 import type { Proposal } from "./proposal.ts";
+import { type Edit, insertion } from "./text_edits.ts";
 
 interface FaultyMember {
   /** The whole paste. */

@@ -8,6 +8,7 @@ import { type Fault, fault, type FaultKind, opensPorts, withoutLogLine } from ".
 import type { Launch } from "../paste/launch.ts";
 import { startOf, type Traced } from "../paste/traced.ts";
 import type { Hosts } from "./hosts.ts";
+import type { Judgement } from "./judgement.ts";
 import { hasOutlines, hasSeparateUrls, type Member, memberOf, usesDiscovery } from "./member.ts";
 import { listenerWarning, UNSERVED_URL_CHECKS } from "./listeners.ts";
 import { listFault, misspeltHostWarning, repeatedUrlFault } from "./own_entry.ts";
@@ -21,15 +22,6 @@ export interface JudgedMember extends Member, Judgement {
   readonly readingFaults: readonly Fault[];
   /** The names of the settings that etcd skips. */
   readonly ignored: readonly Traced[];
-}
-
-/** A member with none of the three is sound. */
-export interface Judgement {
-  /** Why it exits. If there is a doubt too, it exits whatever the unknown value is. */
-  readonly exit: Fault | null;
-  /** A mistake with which it starts all the same. */
-  readonly warning: Fault | null;
-  readonly doubts: readonly Doubt[];
 }
 
 export interface Context {

@@ -12,7 +12,9 @@ export function irregularityOf(values: readonly string[]): number {
   if (values.length < VALUES_MIN) return 0;
   const rows = values.map((value): string[] => value.match(PIECE) ?? []);
   const first = rows[0]!;
-  if (rows.some((row) => row.length !== first.length)) return UNLIKE;
+  // Among master, node1 and node2, it still counts that two have one shape.
+  const shapes = new Set(values.map((value) => value.replace(/\d+/g, "0")));
+  if (rows.some((row) => row.length !== first.length)) return UNLIKE + shapes.size;
   return first.filter((_, position) => !isRegular(rows.map((row) => row[position]!))).length;
 }
 

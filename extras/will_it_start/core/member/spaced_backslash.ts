@@ -3,7 +3,7 @@
 
 import { doubt } from "../cannot_tell.ts";
 import { fault } from "../fault.ts";
-import type { Judgement } from "./judge_member.ts";
+import type { Judgement } from "./judgement.ts";
 import type { Member } from "./member.ts";
 
 /** The shell's word: the escaped character, and those after it that separate no words. */

@@ -5,7 +5,6 @@
 import { FLAGS_BY_NAME } from "#core/etcd/flags/flag_table.ts";
 import type { Doubt } from "../cannot_tell.ts";
 import type { ExpansionBudget } from "./budget.ts";
-import type { SpacedBackslash } from "./spaced_backslashes.ts";
 import type { Span, Traced } from "./traced.ts";
 import { scalarsOf, type YamlMap } from "./yaml_tree.ts";
 
@@ -56,6 +55,20 @@ export interface PastedFile {
   /** A line of `---` separates it from the file before it. */
   readonly isAfterSeparator: boolean;
   readonly doubt: Doubt | undefined;
+}
+
+/** A backslash that does not continue its line, because a blank follows it. */
+export interface SpacedBackslash {
+  /** The offset of the backslash. */
+  readonly at: number;
+  /** The rest of its line: blanks, and perhaps a comment. */
+  readonly rest: string;
+  /** What must go: that rest, and the backslash too if the command ends on this line anyway. */
+  readonly surplus: Span;
+  /** Its own line, and the one that it was meant to join. */
+  readonly lines: Span;
+  /** The program that gets the escaped blank as a word of its own, and refuses it. Null if that is not certain. */
+  readonly refusedBy: "etcd" | "docker" | null;
 }
 
 /** A line such as `#ETCD_NAME=db1`. */

@@ -2,23 +2,10 @@
 // and takes the blanks out, so that each reader sees the whole command that the author meant.
 
 import { isCommand } from "./command_lines.ts";
-import { type Launch, valuesOf } from "./launch.ts";
+import { type Launch, type SpacedBackslash, valuesOf } from "./launch.ts";
 import { indentOf, isBlank, isComment, isFence, isSeparator, linesOf } from "./lines.ts";
 import { endOf, join, slice, type Span, startOf, type Traced } from "./traced.ts";
 import { hasOpenQuote, withoutQuotesAndComments } from "./words.ts";
-
-export interface SpacedBackslash {
-  /** The offset of the backslash. */
-  readonly at: number;
-  /** The rest of its line: blanks, and perhaps a comment. */
-  readonly rest: string;
-  /** What must go: that rest, and the backslash too if the command ends on this line anyway. */
-  readonly surplus: Span;
-  /** Its own line, and the one that it was meant to join. */
-  readonly lines: Span;
-  /** The program that gets the escaped blank as a word of its own, and refuses it. Null if that is not certain. */
-  readonly refusedBy: "etcd" | "docker" | null;
-}
 
 /** Spaces and tabs, and the no-break, full-width and zero-width spaces of web pages and input methods. */
 const BLANKS = /^[\s\u200b]+$/;
