@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { readSite } from "#workers/command/site/site_files.js";
 import { openClass } from "../tools/main.js";
+import { playEn } from "../web/en.ts";
 import { browserTest, buildSite, listenForComplaints, newVisitor } from "#tests/support/browser.ts";
 import { FakePhone } from "./class_phones.ts";
 import { expect } from "#tests/support/shown.ts";
@@ -68,6 +69,7 @@ browserTest(
 
       await projector.locator("[data-round=missing-write]").click();
       await projector.getByText("35 of 36 have answered.").waitFor();
+      await expect(projector.locator("[data-lede]")).toHaveText(/^Starting point: infra1 was the leader/);
       assert.deepEqual(await illegible(projector), []);
       await phone.getByText("infra2 请你在任期 2 投票给它。").waitFor();
       // The phone briefly ignores taps on a new question.
@@ -80,6 +82,7 @@ browserTest(
       await expect(projector.locator("h1")).toHaveText("1 of 12 clusters lost an acknowledged write.", {
         useInnerText: true,
       });
+      await expect(projector.locator("[data-lede]")).toHaveText(playEn.rounds["missing-write"].title);
       await phone.getByText("已确认的写入 x=7 丢失了。").waitFor();
       await projector.locator("[data-do=discuss]").click();
       await expect(projector.locator("[data-count]")).toHaveCount(0);

@@ -47,13 +47,20 @@ const headline = $derived(
       ? words.allKept(clusters.length)
       : titleOf(round),
 );
+/** A round's own text describes only its first moment. */
+const lede = $derived.by(() => {
+  if (board.isOver) return titleOf(round);
+  return round === "open" || board.isReleased
+    ? words.open.lede
+    : words.startingPoint(text.rounds[round].lede);
+});
 </script>
 
 <main class="columns">
   <header class="spread">
     <div>
       <h1>{headline}</h1>
-      <p class="sub">{round === "open" || board.isReleased ? words.open.lede : text.rounds[round].lede}</p>
+      <p class="sub" data-lede>{lede}</p>
       <p class="now" role="status">
         {#if answeredCount < asked.length}
           <b data-answered={answeredCount}>{words.answered(answeredCount, asked.length)}</b>

@@ -54,6 +54,7 @@ export const classEn = {
     all === 1 ? "The cluster kept every guarantee." : `All ${all} clusters kept every guarantee.`,
   answered: (done: number, all: number) => `${done} of ${all} have answered.`,
   stopWaiting: "Do not wait",
+  startingPoint: (lede: string) => `Starting point: ${lede}`,
   over: "The round is over.",
   status: {
     lost: "lost a write",

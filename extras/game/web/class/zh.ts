@@ -36,6 +36,7 @@ export const classZh: ClassStrings = {
   allKept: (all) => all === 1 ? "集群守住了所有保证。" : `${all} 个集群都守住了所有保证。`,
   answered: (done, all) => `${all} 人中 ${done} 人已作答。`,
   stopWaiting: "不再等待",
+  startingPoint: (lede) => `开局：${lede}`,
   over: "本轮结束。",
   status: {
     lost: "丢失了写入",
