@@ -29,8 +29,6 @@ export interface ExtraPage {
   /** Its address is `#/NAME`. */
   readonly name: string;
   readonly entry: string;
-  /** Its place in the menu "More". */
-  readonly menu: { readonly group: "watch" | "course" | "operators"; readonly index: number };
   readonly en: PageLabels;
   readonly zh: PageLabels;
 }

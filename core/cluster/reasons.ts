@@ -51,6 +51,15 @@ const ENGLISH = {
   badJson: () => "it is not valid JSON",
   badJsonLine: (line: number) => `line ${line} is not valid JSON`,
   badRunField: (name: string) => `its field "${name}" is missing or invalid`,
+  linkFieldUnknown: (name: string) => `a run's link has no field "${name}"`,
+  linkFieldRepeated: (name: string) => `its field "${name}" is given twice`,
+  linkFieldChoices: (name: string, choices: string) => `its field "${name}" must be one of ${choices}`,
+  linkFieldNeeds: (name: string, other: string) => `its field "${name}" needs the field "${other}"`,
+  linkSize: (name: string, max: number) =>
+    `its field "${name}", the number of members, must be from 1 to ${max}`,
+  linkSizesDiffer: (one: string, other: string) =>
+    `its fields "${one}" and "${other}" give different numbers of members`,
+  linkNeedsPage: () => "only the full page can build it. Open it there, and use the link from Share",
   badPlan: () => "its plan is invalid",
   tooManyActions: (max: number) => `it has more than ${max} actions`,
   badAction: (number: number) => `its action ${number} is invalid`,

@@ -5,7 +5,6 @@ export default {
   page: {
     name: "play",
     entry: "extras/game/web/PlayPage.svelte",
-    menu: { group: "watch", index: 2 },
     en: {
       title: "Be a member",
       about: "Decide each vote yourself, alone or as a class",

@@ -16,7 +16,6 @@ export default {
   page: {
     name: "logs",
     entry: "extras/graders/web/LogsPage.svelte",
-    menu: { group: "course", index: 1 },
     en: {
       title: "Log analysis",
       about: "See your own Raft’s log as a cluster",

@@ -5,7 +5,6 @@ export default {
   page: {
     name: "incidents",
     entry: "extras/incidents/web/IncidentsPage.svelte",
-    menu: { group: "operators", index: 0 },
     en: {
       title: "Incidents",
       about: "Practise repairing a broken cluster",

@@ -5,7 +5,6 @@ export default {
   page: {
     name: "will-it-start",
     entry: "extras/will_it_start/web/CheckPage.svelte",
-    menu: { group: "operators", index: 0 },
     en: {
       title: "Will it start?",
       about: "Check the etcd configuration that you have",

@@ -5,7 +5,6 @@ export default {
   page: {
     name: "write",
     entry: "extras/write_raft/web/WritePage.svelte",
-    menu: { group: "course", index: 0 },
     en: {
       title: "Write Raft",
       about: "Implement its rules, with tests that explain",

@@ -30,6 +30,7 @@ browserTest("without extras/, Watch, a lesson and Sizing work", "harness", async
   await page.goto(url);
   await page.locator("[data-role=leader]").first().waitFor();
   await page.getByRole("button", { name: "More", exact: true }).click();
+  await page.locator("nav summary").click();
   assert.equal(await page.getByRole("link", { name: /Write Raft|Incidents/ }).count(), 0);
   await page.goto(`${url}#/learn/election`);
   await page.getByRole("button", { name: "Three", exact: true }).waitFor();

@@ -91,7 +91,7 @@ Deno.test("components, classes with state and workers' paths still build with th
   const root = await Deno.makeTempDir({ prefix: "flotilla-mutation-" });
   try {
     const component = "web/watch/parts/playback/EventTrack.svelte", module = "web/app/router.svelte.ts";
-    const starter = "web/pages/possible/drawing.svelte.ts";
+    const starter = "web/pages/lessons/exam/exam.svelte.ts";
     const { mutants } = await makeSandbox(root, [component, module, starter]);
     const read = (file: string) => Deno.readTextFileSync(`${root}/${file}`);
 

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
+import { possible } from "#workers/tools/possible/main.ts";
 import { pageTest } from "../support/in_process.ts";
 import { alertsOf } from "../support/page_parts.ts";
 
@@ -44,6 +45,56 @@ pageTest(
       2,
       1,
     ]);
+  },
+);
+
+pageTest("a reload keeps the steps that are played", "blank", async ({ page, url }) => {
+  await page.goto(`${url}#/possible?logs=1 2/1 3/1`);
+  await page.getByRole("button", { name: "Play the steps" }).click();
+  await page.getByText("How this comes about").waitFor();
+
+  await page.reload();
+
+  await page.getByText("How this comes about").waitFor();
+  await page.evaluate(() => flotilla.speed(20));
+  await page.getByText("There it is.").waitFor();
+  assert.deepEqual(await page.evaluate(() => flotilla.members().map(({ lastIndex }) => lastIndex)), [
+    2,
+    2,
+    1,
+  ]);
+});
+
+pageTest("the suggested logs lead back to the visitor's own", "blank", async ({ page, url }) => {
+  await page.goto(`${url}#/possible?logs=1 1/2 1/-&exam=12`);
+  await page.getByRole("button", { name: "Play the steps" }).click();
+
+  await page.getByRole("link", { name: "Back to the logs" }).click();
+
+  await page.locator("[data-verdict=impossible]", { hasText: "Terms never decrease" }).waitFor();
+  await page.getByRole("link", { name: "Back to the exam" }).waitFor();
+});
+
+pageTest(
+  "a link with unreadable logs gets the command's reason, and no answer",
+  "blank",
+  async ({ page, url, note }) => {
+    for (const logs of ["1 x 2/1", `${"1 ".repeat(13)}/1`, `${"1/".repeat(7)}1`]) {
+      const address = `${url}#/possible?${new URLSearchParams({ logs })}`;
+
+      await page.goto(address);
+
+      const alert = page.getByRole("alert").filter({ hasText: `logs=${logs}` });
+      const said = await alert.locator("p").last().innerText();
+      assert.throws(() => possible([logs]), { message: said });
+      assert.equal(await page.locator("[data-verdict]").count(), 0);
+      assert.equal(page.url(), address);
+    }
+    await note("the mistake", page.getByRole("main"));
+
+    await page.getByRole("link", { name: "Open the page without it" }).click();
+
+    await page.waitForSelector("[data-verdict=possible]");
   },
 );
 

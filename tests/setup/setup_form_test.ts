@@ -5,8 +5,12 @@ import { planSetup, type SetupForm, TUTORIALS } from "#core/etcd/setup/mod.ts";
 import { formFromQuery, formToQuery, resized, tutorialOf } from "#web/pages/setup/form.ts";
 import { filesOf, kindsOf, savedText, splitAtMatches, underlinedTexts } from "#web/pages/setup/output.ts";
 import { stubGlobals } from "../support/stub_globals.ts";
+import { mistakeIn } from "#web/addresses/address_form.ts";
+import { addressForm } from "#web/pages/setup/address_form.ts";
 
-Deno.test("a form is restored completely from its address, and an invalid address causes no error", () => {
+const setupPlace = (form) => ({ pageName: "setup", path: [], query: formToQuery(form) });
+
+Deno.test("a form is restored completely from its address", () => {
   for (const form of Object.values(TUTORIALS)) assert.deepEqual(formFromQuery(formToQuery(form)), form);
   const odd: SetupForm = {
     ...TUTORIALS.local,
@@ -20,17 +24,7 @@ Deno.test("a form is restored completely from its address, and an invalid addres
   };
   assert.deepEqual(formFromQuery(new URLSearchParams(formToQuery(odd).toString())), odd);
 
-  const strange = formFromQuery(
-    new URLSearchParams([
-      ["by", "pigeon"],
-      ["token", "x".repeat(5000)],
-      ...Array.from({ length: 40 }, () => ["m", "a"]),
-    ]),
-  );
-
-  assert.equal(strange.method, "static");
-  assert.equal(strange.token.length, 200);
-  assert.equal(strange.machines.length, 9);
+  assert.equal(mistakeIn(setupPlace(odd), addressForm(setupPlace(odd))), null);
   assert.equal(tutorialOf(TUTORIALS.virtual), "virtual");
   assert.equal(tutorialOf(odd), null);
 });

@@ -92,7 +92,7 @@ Deno.test("a guess is named in the verdict, and is still a guess in a link that 
 
     assert.equal(speedAnswer(reopened, ANSWER_EN).title.split(" in A")[0], opening);
     assert.deepEqual([query.get("release"), reopened.stated.fields.release], ["3.6", undefined]);
-    assert.deepEqual(ignoredIn(query, reopened.placement.sites), []);
+    assert.deepEqual(ignoredIn(query), []);
   }
   assert.equal(opened("sites=3&release=3.4&assumed=release").workload.release, "3.4");
 });
@@ -100,14 +100,12 @@ Deno.test("a guess is named in the verdict, and is still a guess in a link that 
 Deno.test("the settings of a link that have no effect are listed", () => {
   const ignored = (link: string, isTable: boolean) => {
     const query = new URLSearchParams(link);
-    return ignoredIn(isTable ? withTableSettings(query) : query, placementOf([1, 1, 1]).sites).join("&");
+    return ignoredIn(isTable ? withTableSettings(query) : query).join("&");
   };
 
   assert.equal(ignored("up=99&links=straggler&seed=7&shared=zone&groups=3", true), "links=straggler&seed=7");
-  assert.equal(
-    ignored("sites=1+1+1&keys=5&keys=6&rtt=soon&leader=D&write=9", false),
-    "keys=6&rtt=soon&leader=D&write=9",
-  );
+  assert.equal(ignored("zones=2&links=zones", true), "");
+  assert.equal(ignored("sites=1+1+1&size=5&zones=2", false), "size=5&zones=2");
 });
 
 Deno.test("a new link names each pair, and restores what was stated and what was assumed", () => {

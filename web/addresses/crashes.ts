@@ -7,7 +7,7 @@ export function isCrashesPlace({ pageName, path }: Place): boolean {
 }
 
 export function crashesHash(query: string): string {
-  return `#/watch/crashes?${query}`;
+  return query === "" ? "#/watch/crashes" : `#/watch/crashes?${query}`;
 }
 
 /** A narrow and a wide range of timeouts, as in Figure 16 of the Raft paper. */

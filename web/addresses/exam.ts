@@ -3,6 +3,7 @@
 import { hashOf } from "./place.ts";
 
 export const EXAM_SLUG = "exam";
+export const EXAM_SEED_MAX = 9_999;
 
 export const EXAM_HASH: string = hashOf("learn", undefined, [EXAM_SLUG]);
 

@@ -2,6 +2,7 @@
 // `lab` with a parameter. That part is not sent to the server, so the site works from any folder of any
 // static host.
 
+import { withoutTracking } from "#workers/share/link_text.ts";
 import { EXTRAS } from "../extras.ts";
 
 /** The main product's pages. `run` is the playground with a recorded run in it. */
@@ -27,17 +28,9 @@ export const PAGE_NAMES: readonly PageName[] = [...OWN_PAGE_NAMES, ...EXTRA_PAGE
 /** The links of the top bar: the three things that people come for, and the lessons. */
 export const MAIN_PAGES = ["playground", "lab", "setup", "learn"] as const satisfies readonly PageName[];
 
-/** The groups of the menu "More". */
-export const MORE_PAGES = {
-  watch: withExtras("watch", ["moments", "gallery", "possible"]),
-  course: withExtras("course", []),
-  operators: withExtras("operators", ["attach", "snapshot"]),
-};
-
-function withExtras(group: string, names: PageName[]): readonly PageName[] {
-  for (const { page: { name, menu } } of EXTRAS) if (menu.group === group) names.splice(menu.index, 0, name);
-  return names;
-}
+/** The menu "More" lists these, the glossary, and then the folded ones. */
+export const MORE_PAGES = ["moments", "gallery"] as const satisfies readonly PageName[];
+export const FOLDED_PAGES: readonly PageName[] = ["possible", ...EXTRA_PAGE_NAMES, "snapshot", "attach"];
 
 /** The names in the top bar, which people type as addresses. */
 const ALIASES = new Map([["", "playground"], ["watch", "playground"], ["sizing", "lab"], [
@@ -61,7 +54,7 @@ export function parseHash(hash: string): Place {
   const text = decodedOnce(hash).replace(/^#?\/?/, "").replace(/\?|？|%EF%BC%9F/i, "?");
   const queryAt = text.indexOf("?");
   const [name = "", ...path] = (queryAt < 0 ? text : text.slice(0, queryAt)).split("/").filter(Boolean);
-  const query = new URLSearchParams(queryAt < 0 ? "" : text.slice(queryAt + 1));
+  const query = withoutTracking(new URLSearchParams(queryAt < 0 ? "" : text.slice(queryAt + 1)));
   const pageName = PAGE_NAMES.find((known) =>
     known === (ALIASES.get(name.toLowerCase()) ?? name.toLowerCase())
   );
@@ -102,6 +95,11 @@ export function hashOf(
   return `#/${where}${search === "" ? "" : `?${search}`}`;
 }
 
+/** A parameter of the whole site, which may stand before or after the `#`. */
+export function parameterIn(address: URL, name: string): string | null {
+  return address.searchParams.get(name) ?? parseHash(address.hash).query.get(name);
+}
+
 export type LanguageCode = "en" | "zh";
 
 /**
@@ -109,7 +107,7 @@ export type LanguageCode = "en" | "zh";
  * or none that the page supports.
  */
 export function languageIn(address: URL): LanguageCode | null {
-  const tag = address.searchParams.get("lang") ?? parseHash(address.hash).query.get("lang") ?? "";
+  const tag = parameterIn(address, "lang") ?? "";
   return /^(en|zh)\b/i.test(tag) ? (tag.slice(0, 2).toLowerCase() as LanguageCode) : null;
 }
 

@@ -1,9 +1,39 @@
-// Converts an embedded page's URL to the standalone one.
+// An embedded page's address: what it shows, and the same on the site itself.
+
+import { type AddressForm, anyText, type Mistake, mistakeIn, oneOf } from "../addresses/address_form.ts";
+import { parameterIn, parseHash, type Place } from "../addresses/place.ts";
+
+/** These say how to show the subject. They may stand before or after the `#`. */
+const OPTIONS = ["embed", "play", "theme"];
+
+/** The place of the subject, without the options. */
+export function subjectPlace(embedded: URL): Place {
+  return parseHash(new URL(siteAddress(embedded)).hash);
+}
 
 /** The same run on the site itself. */
 export function siteAddress(embedded: URL): string {
   const site = new URL(embedded);
-  for (const name of ["embed", "play", "theme"]) site.searchParams.delete(name);
-  site.hash = site.hash.replace(/([?&])embed=1(&|$)/, "$1").replace(/[?&]$/, "");
+  for (const name of OPTIONS) {
+    site.searchParams.delete(name);
+    site.hash = site.hash.replace(new RegExp(`([?&])${name}=[^&]*(&|$)`), "$1").replace(/[?&]$/, "");
+  }
   return site.href;
+}
+
+/** A mistake that leaves no doubt about the subject. A run's own fields are checked when it is read. */
+export function sideMistakeIn(embedded: URL): Mistake | null {
+  const place = subjectPlace(embedded);
+  const options = OPTIONS.flatMap((name) => {
+    const value = parameterIn(embedded, name);
+    return value === null ? [] : [[name, value]];
+  });
+  const isRun = place.pageName === "run";
+  const form: AddressForm = {
+    partCountMax: isRun ? 0 : place.pageName === "learn" ? 2 : 1,
+    parameters: { theme: oneOf(["light", "dark", "auto"]), play: oneOf(["0", "1"]) },
+    unlisted: { g: anyText },
+  };
+  const own = isRun && !place.query.has("g") ? [] : place.query;
+  return mistakeIn({ ...place, query: new URLSearchParams([...options, ...own]) }, form);
 }

@@ -5,10 +5,12 @@ import { mount } from "svelte";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 import { installConsole } from "../watch/layout/console/console.ts";
-import { type LanguageCode, languageIn, parseHash } from "../addresses/place.ts";
+import { type LanguageCode, languageIn, parameterIn } from "../addresses/place.ts";
 import { Page } from "../app/page.svelte.ts";
 import { createSession } from "../watch/state/session.ts";
 import { Settings } from "../app/settings.svelte.ts";
+import { faultSentence, shortText } from "../pages/bad_address/sentences.ts";
+import { sideMistakeIn, subjectPlace } from "./addresses.ts";
 import { embedEn } from "./en.ts";
 import { embedZh } from "./zh.ts";
 import EmbedPage from "./EmbedPage.svelte";
@@ -30,13 +32,17 @@ export async function startEmbed(): Promise<void> {
   let subject: Subject | null = null;
   let error: string | null = null;
   try {
-    subject = await openSubject(session, parseHash(address.hash), text);
+    subject = await openSubject(session, subjectPlace(address), text);
   } catch (cause) {
     error = text.failed(settings.text.reason(reasonOf(cause)).replace(/[.。]$/, ""));
   }
+  // Readers cannot correct the embed, so they still get its subject.
+  const mistake = sideMistakeIn(address);
+  const { page } = session;
+  if (mistake) page.notice = () => page.text.about(shortText(mistake), faultSentence(mistake.fault, page));
   session.player.runs.compare(null);
-  const starts = address.searchParams.get("play") === "1";
-  if (starts) session.page.act(playSubject(session, subject));
+  const starts = parameterIn(address, "play") === "1";
+  if (starts) page.act(playSubject(session, subject));
   else session.player.pause();
   const target = document.getElementById("app")!;
   target.replaceChildren();
@@ -50,7 +56,7 @@ async function readerSettings(address: URL): Promise<Settings> {
   const language: LanguageCode | null = languageIn(address);
   await settings.ready;
   if (language !== null) await settings.use(language);
-  const theme = address.searchParams.get("theme");
+  const theme = parameterIn(address, "theme");
   // Without a theme parameter, follow the host page rather than the visitor's saved theme.
   settings.theme = theme === "light" || theme === "dark" ? theme : "auto";
   const root = document.documentElement;

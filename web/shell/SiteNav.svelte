@@ -2,7 +2,7 @@
 // The site navigation: the main pages, and a menu of the others. They are links, so that they can be opened
 // in another tab.
 import Popover from "#web/kit/Popover.svelte";
-import { hashOf, MAIN_PAGES, MORE_PAGES, type PageName } from "../addresses/place.ts";
+import { FOLDED_PAGES, hashOf, MAIN_PAGES, MORE_PAGES, type PageName } from "../addresses/place.ts";
 import type { SourceLinks } from "#web/addresses/source.ts";
 import Icon from "#web/kit/Icon.svelte";
 import type { Strings } from "#web/text/en.ts";
@@ -48,16 +48,15 @@ let more: HTMLElement | undefined = $state();
     {text.more}<Icon name="down" size={12} />
   </button>
   {#if isOpen}
-    <Popover class="more float hstack wrap" label={text.more} opener={more} onclose={() => (isOpen = false)}>
-      {#each ["watch", "course", "operators"] as const as group (group)}
-        <div class="vstack" role="group" aria-label={text.groups[group]}>
-          <span class="small-label" aria-hidden="true">{text.groups[group]}</span>
-          {#each MORE_PAGES[group] as pageName (pageName)}
-            {@render entry(pageName, app + hashOf(pageName))}
-          {/each}
-          {#if group === "watch"}{@render entry("glossary", glossary)}{/if}
+    <Popover class="more float" label={text.more} opener={more} onclose={() => (isOpen = false)}>
+      {#each MORE_PAGES as pageName (pageName)}{@render entry(pageName, app + hashOf(pageName))}{/each}
+      {@render entry("glossary", glossary)}
+      <details class="ruled mt-4" open={FOLDED_PAGES.includes(section)}>
+        <summary class="size-md">{text.extras}</summary>
+        <div class="folded">
+          {#each FOLDED_PAGES as pageName (pageName)}{@render entry(pageName, app + hashOf(pageName))}{/each}
         </div>
-      {/each}
+      </details>
       {#if links}
         <p class="program hstack gap-20 ruled">
           <a class="hstack sub" href={links.source}>{text.source}</a>
@@ -118,8 +117,6 @@ a:hover,
   max-width: min(860px, 100vw - 160px);
   max-height: calc(100dvh - 110px);
   overflow-y: auto;
-  align-items: start;
-  gap: var(--s-8) var(--s-40);
   padding: var(--s-12) var(--s-20);
 }
 .item {
@@ -134,8 +131,13 @@ a:hover,
 .item a:hover {
   color: var(--accent);
 }
-.program {
-  flex-basis: 100%;
+summary {
+  line-height: 44px;
+}
+.folded {
+  display: grid;
+  grid-template-columns: repeat(2, auto);
+  column-gap: var(--s-40);
 }
 .short {
   display: none;
@@ -175,6 +177,9 @@ a:hover,
     max-width: none;
     margin-bottom: var(--s-8);
     box-shadow: none;
+  }
+  .folded {
+    grid-template-columns: auto;
   }
 }
 </style>

@@ -4,6 +4,7 @@ import { pages as extraPages } from "virtual:extra-pages";
 import { download } from "../base/download.ts";
 import { loadRunLink } from "../pages/run/load.ts";
 import type { LoadedPage, Part } from "../app/router.svelte.ts";
+import { type AddressForm, type Mistake, mistakeIn } from "../addresses/address_form.ts";
 import { isCrashesPlace } from "../addresses/crashes.ts";
 import { hashOf, type OwnPageName, type Place } from "../addresses/place.ts";
 import type { Session } from "../watch/state/session.ts";
@@ -12,6 +13,8 @@ import { afterIntro } from "../watch/layout/after_intro.svelte.ts";
 
 export interface PageModule {
   readonly default: Part["component"];
+  /** What the page reads from an address. Without this, it takes no parts and no parameters. */
+  readonly addressForm?: (place: Place) => AddressForm;
   /** Awaits what the page needs for its first render. It changes nothing: side effects go in `enter`. */
   readonly load?: (place: Place, session: Session) => Partial<LoadedPage> | Promise<Partial<LoadedPage>>;
 }
@@ -23,18 +26,27 @@ export async function loadPage(place: Place, session: Session): Promise<LoadedPa
     return await loadCrashes(place, session);
   }
   if (pageName === "playground") {
+    const isKnown = path.length === 0 || path.join() === "timing";
+    const mistake = isKnown ? mistakeIn(place, { partCountMax: 1 }) : null;
+    if (mistake !== null) return await badAddress(mistake);
     if (!session.firstRun.active && !afterIntro.isSettled) await afterIntro.load();
     return {
       component: Playground,
       enter: ({ signal }) => {
         session.stageLock.showOwn(signal);
-        if (path.join() === "timing") session.panels.showTiming();
-        else if (path.length > 0) session.page.reportUnknown(path);
+        if (!isKnown) session.page.reportUnknown(path);
+        else if (path.length > 0) session.panels.showTiming();
       },
     };
   }
   if (pageName === "run") {
-    const [enter] = await Promise.all([loadRunLink(query, session), afterIntro.load()]);
+    const [{ default: addressForm }, enter] = await Promise.all([
+      download(() => import("../pages/run/address_form.ts")),
+      loadRunLink(query, session),
+      afterIntro.load(),
+    ]);
+    const mistake = mistakeIn(place, addressForm(place));
+    if (mistake !== null) return await badAddress(mistake);
     const address = hashOf("run", query);
     return {
       component: Playground,
@@ -42,7 +54,14 @@ export async function loadPage(place: Place, session: Session): Promise<LoadedPa
     };
   }
   const module = await download(extraPages[pageName] ?? PAGES[pageName as keyof typeof PAGES]);
+  const mistake = mistakeIn(place, module.addressForm?.(place) ?? {});
+  if (mistake !== null) return await badAddress(mistake);
   return { component: module.default, ...await module.load?.(place, session) };
+}
+
+async function badAddress(mistake: Mistake): Promise<LoadedPage> {
+  const { default: component } = await download(() => import("../pages/bad_address/BadAddress.svelte"));
+  return { component, props: { mistake } };
 }
 
 const PAGES: Record<Exclude<OwnPageName, "playground" | "run">, () => Promise<PageModule>> = {

@@ -4,6 +4,7 @@
 
 import { mount } from "svelte";
 import { isCrashesPlace } from "../addresses/crashes.ts";
+import { languageIn, parameterIn } from "../addresses/place.ts";
 import App from "./App.svelte";
 import { installConsole } from "../watch/layout/console/console.ts";
 import { Page } from "../app/page.svelte.ts";
@@ -19,7 +20,11 @@ const SPLASH_MS_MAX = 2_000;
 
 /** @param open starts the visitor's own cluster; it is called when a page first asks for that. */
 export async function start(open: SessionOptions["open"]): Promise<void> {
-  const page = new Page(new Settings(new URL(location.href), navigator.languages));
+  const address = new URL(location.href);
+  const page = new Page(new Settings(address, navigator.languages));
+  if (parameterIn(address, "lang") && languageIn(address) === null) {
+    page.inform(() => page.text.nav.unknownLanguage);
+  }
   const session = createSession(page, { open, isFirstVisit: storedSetting("seen") === null });
   const { place } = page.router;
   const showsOwn = place.pageName === "playground" && !isCrashesPlace(place);

@@ -52,8 +52,9 @@ export const en = {
     main: { playground: "Watch", lab: "Sizing", setup: "Real cluster", learn: "Lessons" },
     runReal: "Run a real cluster",
     unknown: (address: string) => `There is nothing at ${address}, so this page opened instead.`,
+    unknownLanguage: "The address asks for another language. Flotilla has lang=en and lang=zh.",
     more: "More",
-    groups: { watch: "For students", course: "For teachers and labs", operators: "For operators" },
+    extras: "Extras",
     pages: {
       playground: "Playground",
       run: "Playground",

@@ -52,8 +52,9 @@ export const zh: Strings = {
     main: { playground: "实验台", lab: "集群规模", setup: "真实集群", learn: "课程" },
     runReal: "运行真实集群",
     unknown: (address) => `没有 ${address} 这个地址，已改为打开本页。`,
+    unknownLanguage: "地址指定了别的语言。Flotilla 只支持 lang=en 和 lang=zh。",
     more: "更多",
-    groups: { watch: "面向学生", course: "面向教师和实验课", operators: "面向运维" },
+    extras: "扩展功能",
     pages: {
       playground: "实验台",
       run: "实验台",

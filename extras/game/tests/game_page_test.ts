@@ -24,6 +24,10 @@ pageTest(
   "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/play/nothing?a=%3Cb%3E.yyyyyyyyyyyyyyyy`);
+    for (const mistake of ["#/play/nothing", "a=<b>.yyyyyyyyyyyyyyyy"]) {
+      await page.getByRole("alert").getByText(mistake).waitFor();
+      await page.getByRole("link", { name: "Open the page without it" }).click();
+    }
     await page.getByRole("heading", { name: "The first vote" }).waitFor();
 
     await page.goto(`${url}#/play/hall`);

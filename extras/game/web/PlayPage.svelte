@@ -1,3 +1,7 @@
+<script module lang="ts">
+export { addressForm } from "./address_form.ts";
+</script>
+
 <script lang="ts">
 // Routes "Be a member" to the single-player game, the lesson plan or the classroom projector.
 import { getPage } from "#web/app/page.svelte.ts";

@@ -1,3 +1,12 @@
+<script module lang="ts">
+import type { AddressForm, Check } from "#web/addresses/address_form.ts";
+
+const file: Check = (name) =>
+  /^[^/]+$/.test(name) ? null : { kind: "notPrinted", command: "flotilla logs" };
+
+export const addressForm = (): AddressForm => ({ parameters: { file } });
+</script>
+
 <script lang="ts">
 // The Log analysis page. It replays a Raft program's debug log as a cluster, and lists the lines that
 // contradict Raft. `#/logs?file=NAME` opens the file that `flotilla logs` serves.
@@ -45,8 +54,8 @@ async function fetched(address: string | URL, name: string): Promise<void> {
 }
 $effect(() => {
   router.scope.signal.addEventListener("abort", () => opened.close());
-  const file = router.place.query.get("file");
-  if (file !== null && !file.includes("/")) page.act(fetched(`runs/${encodeURIComponent(file)}`, file));
+  const name = router.place.query.get("file");
+  if (name !== null) page.act(fetched(`runs/${encodeURIComponent(name)}`, name));
 });
 
 const markOf = ({

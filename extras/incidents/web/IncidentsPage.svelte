@@ -1,10 +1,19 @@
+<script module lang="ts">
+import { type AddressForm, anyText } from "#web/addresses/address_form.ts";
+import { hashOf, type Place } from "#web/addresses/place.ts";
+
+/** The list names an unknown incident or file itself. */
+export function addressForm({ path }: Place): AddressForm {
+  return path.length === 0 ? { parameters: { file: anyText } } : { partCountMax: 1 };
+}
+</script>
+
 <script lang="ts">
 // The page "Incidents": all of them, or one: `#/incidents/quota-full`. `#/incidents?file=NAME.json` opens the
 // report of a drill on real processes.
 import { onDestroy, untrack } from "svelte";
 import type { DrillReport } from "../core/report/report.ts";
 import { Explain, setExplain } from "#web/kit/prose/explain.svelte.ts";
-import { hashOf } from "#web/addresses/place.ts";
 import { incidentsEn } from "./en.ts";
 import { incidentsZh } from "./zh.ts";
 import TopBarContent from "#web/shell/TopBarContent.svelte";

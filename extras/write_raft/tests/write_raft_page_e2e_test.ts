@@ -32,6 +32,8 @@ browserTest(
     await page.goto(`${url}#/learn`);
     await tabTo(page, "nav button[aria-expanded]");
     await page.keyboard.press("Enter");
+    await tabTo(page, "nav summary");
+    await page.keyboard.press("Enter");
     await tabTo(page, 'a[href="#/write"]');
     await page.keyboard.press("Enter");
     await tabTo(page, "[data-exercise] a");

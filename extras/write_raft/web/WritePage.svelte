@@ -7,6 +7,8 @@ import { installCodeHost } from "../jobs/code_host.ts";
 import { OwnCluster } from "./own_cluster.ts";
 import { savedCodeOfVisitor } from "./saved_code.svelte.ts";
 
+export { addressForm } from "./address_form.ts";
+
 const savedCode = savedCodeOfVisitor();
 /** Why the visitor's code could not start a cluster. */
 let error: string | null = $state(null);

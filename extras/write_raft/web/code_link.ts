@@ -29,7 +29,8 @@ export async function readCodeQuery(received: URLSearchParams): Promise<LinkedCo
   const query = withoutSentence(received, ["v", "n", "c"]);
   const packed = query.get("c");
   if (packed === null) return null;
-  if (Number(query.get("v")) > LINK_VERSION) return { kind: "newer" };
+  const version = Number(query.get("v") ?? LINK_VERSION);
+  if (version !== LINK_VERSION) return { kind: version > LINK_VERSION ? "newer" : "broken" };
   const bytes = await inflate(packed, CODE_LENGTH_MAX * 3);
   if (bytes === null || bytes.length === 0) return { kind: "broken" };
   const text = new TextDecoder().decode(bytes);

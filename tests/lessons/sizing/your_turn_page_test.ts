@@ -13,7 +13,8 @@ pageTest(
   async ({ page, url }) => {
     const press = (name: string) => page.getByRole("button", { name }).click();
     await page.goto(`${url}#/learn/tolerance/your-turn?seed=abc`);
-    await page.getByText("This address names no brief").waitFor();
+    await page.getByText("Give a whole number from 1 to 99999.").waitFor();
+    await page.getByRole("link", { name: "Open the page without it" }).click();
     await page.getByRole("link", { name: yourTurnEn.another }).click();
     await page.waitForURL(/your-turn\?seed=\d{5}$/);
     await page.goto(`${url}#/learn/tolerance/your-turn?seed=4`);

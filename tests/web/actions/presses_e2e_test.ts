@@ -53,6 +53,7 @@ const MOUSE: Hands = {
   async visit(page, _name, address) {
     const link = page.locator(`nav a[href="${address}"]`);
     if (await link.count() === 0) await page.getByRole("button", { name: "More", exact: true }).click();
+    if (!await link.first().isVisible()) await page.locator("nav summary").click();
     await link.first().click();
   },
   open: (page, link) => page.locator(link).first().click(),

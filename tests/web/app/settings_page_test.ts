@@ -69,3 +69,14 @@ pageTest(
     assert.equal(await language(), "en", "what stands before the # is the newer wish");
   },
 );
+
+pageTest(
+  "an address in another language opens its page, and names the two languages",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}?lang=fr#/snapshot`);
+
+    await page.locator("[data-notice]", { hasText: "lang=en and lang=zh" }).waitFor();
+    await page.getByRole("heading", { level: 1, name: /snapshot/i }).waitFor();
+  },
+);

@@ -83,7 +83,7 @@ browserTest(
     await committed(page);
     const nav = page.getByRole("navigation", { name: "Pages" }), more = nav.getByRole("button");
     const exits = [
-      () => nav.getByRole("link").last().press("Tab"),
+      () => nav.locator("summary").press("Tab"),
       () => page.keyboard.press("Escape"),
       () => page.locator(".brand").click(),
     ];

@@ -25,7 +25,7 @@ pageTest("a page's part of the top bar leaves with the page", "blank", async ({ 
 });
 
 pageTest(
-  "the top bar reaches every page in two clicks, and its menu closes with Escape",
+  "the top bar reaches every page, folds the extras, and its menu closes with Escape",
   "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/setup`);
@@ -37,6 +37,8 @@ pageTest(
     assert.deepEqual(await addresses(), ["#/", "#/lab", "#/setup", "#/learn"]);
 
     await more.click();
+    assert.deepEqual((await addresses()).slice(4), ["#/moments", "#/gallery", "glossary/"]);
+    await nav.getByText("Extras").click();
     assert.deepEqual(
       (await addresses()).sort(),
       [...PAGE_NAMES.filter((name) => name !== "run").map((name) => hashOf(name)), "glossary/"].sort(),
@@ -45,7 +47,11 @@ pageTest(
     await expect(more).toHaveAttribute("aria-expanded", "false");
 
     await more.click();
+    await nav.getByText("Extras").click();
     await nav.getByRole("link", { name: "Snapshot" }).click();
     await nav.locator("button[aria-current][aria-expanded=false]").waitFor();
+
+    await more.click();
+    await expect(nav.getByRole("link", { name: "Snapshot" })).toHaveAttribute("aria-current", "page");
   },
 );

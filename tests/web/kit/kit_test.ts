@@ -44,12 +44,13 @@ Deno.test("media queries use the kit's breakpoints", () => {
   assert.deepEqual(found, [], `use one of ${JSON.stringify(BREAKPOINTS)}`);
 });
 
-Deno.test("every space and type token that a page uses exists", () => {
-  const tokens = SOURCES.find(({ path }) => path === TOKENS)!.text;
+Deno.test("every token and custom property that a page uses is set somewhere", () => {
+  // "--ink: …", "style:--height=…" or "setProperty("--height", …)"
+  const set = new Set(SOURCES.flatMap(({ text }) => text.match(/--[\w-]+(?=[:="])/g) ?? []));
 
   const missing = SOURCES.flatMap(({ path, text }) =>
-    [...text.matchAll(/var\((--(?:s|t|lh)-[\w-]+)\)/g)]
-      .filter(([, name]) => !tokens.includes(`${name}:`)).map(([, name]) => `${path}: ${name}`)
+    [...text.matchAll(/var\((--[\w-]+)\)/g)]
+      .filter(([, name]) => !set.has(name)).map(([, name]) => `${path}: ${name}`)
   );
 
   assert.deepEqual(missing, []);

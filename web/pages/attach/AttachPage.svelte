@@ -1,4 +1,5 @@
 <script module lang="ts">
+export { addressForm } from "./address_form.ts";
 // The attachment outlives a visit to another page: the page keeps polling, and keeps what it has received.
 import { Attachment, setAttachment } from "./attachment.svelte.ts";
 import { AttachActions } from "./attach_actions.ts";
@@ -106,10 +107,10 @@ $effect(() => {
 });
 
 function connect(endpoints: readonly Endpoint[], login: Login | null): void {
-  // The address that `observe` prints has a secret, which is for its first endpoint alone.
+  // The secret is for the link's first endpoint alone.
   const secret = router.place.query.get("secret") ?? "";
   const linked = readEndpoints(router.place.query.get("at") ?? "");
-  const observer = "kind" in linked || !/^[0-9a-f]{32}$/.test(secret) ? undefined : linked[0];
+  const observer = "kind" in linked || secret === "" ? undefined : linked[0];
   const hasObserver = observer !== undefined && endpoints.includes(observer);
   attachment.connect(endpoints, login, (one) => (one === observer ? `${observer}/${secret}` : undefined));
   // A reload or a link fills in the form. The page still sends no request before Connect is pressed.

@@ -3,6 +3,8 @@ import type { LoadedPage } from "#web/app/router.svelte.ts";
 import { hashOf, type Place } from "#web/addresses/place.ts";
 import { classicScenarioQuery } from "./open_moment.ts";
 
+export const addressForm = () => ({ partCountMax: 1 });
+
 export async function load({ path: [slug] }: Place): Promise<Partial<LoadedPage>> {
   const query = slug === undefined ? null : await classicScenarioQuery(slug);
   if (query === null) return { props: { unknown: slug } };

@@ -1,3 +1,7 @@
+<script module lang="ts">
+export const addressForm = () => ({ partCountMax: 1 });
+</script>
+
 <script lang="ts">
 // The broken-Raft gallery: every rule by group, and the one that is open. `#/gallery/oneVotePerTerm` opens
 // that one.

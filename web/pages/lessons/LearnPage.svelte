@@ -1,4 +1,5 @@
 <script module lang="ts">
+export { addressForm } from "./address_form.ts";
 export { load } from "./load.svelte.ts";
 </script>
 

@@ -3,12 +3,12 @@
 // similar possible set.
 import type { BrokenRuleKey } from "#core/cluster/broken_rules.ts";
 import type { Act } from "#core/teaching/possible/story.ts";
-import type { Picture } from "#core/teaching/possible/picture.ts";
 import type { PossibleSentences } from "#core/teaching/possible/sentences.ts";
 import { hashOf } from "#web/addresses/place.ts";
 import type { PossibleStrings } from "./en.ts";
 import Icon from "../../kit/Icon.svelte";
-import { type Drawing, SEARCH_SECONDS } from "./drawing.svelte.ts";
+import type { Drawing } from "./drawing.svelte.ts";
+import { SEARCH_SECONDS } from "./judge.ts";
 import SmallPicture from "./SmallPicture.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { announcedOnChange } from "#web/kit/announced.ts";
@@ -18,7 +18,8 @@ interface Props {
   words: PossibleSentences;
   text: PossibleStrings;
   nameOf: (row: number) => string;
-  onplay: (picture: Picture, acts: readonly Act[]) => void;
+  /** Plays the steps to these logs, or to the suggested ones. */
+  onplay: () => void;
 }
 let { drawing, words, text, nameOf, onplay }: Props = $props();
 
@@ -66,7 +67,7 @@ const changed = $derived(
     <div>
       <div class="head hstack wrap">
         <h2 class="hstack gap-8 text-xl">{words.possible(verdict.acts.length)}</h2>
-        <button type="button" class="btn primary" onclick={() => onplay(drawing.picture, verdict.acts)}>
+        <button type="button" class="btn primary" onclick={onplay}>
           <Icon name="play" />{text.play}
         </button>
       </div>
@@ -82,9 +83,7 @@ const changed = $derived(
     {const { rule, facts, why } = $derived(words.explain(verdict.because, drawing.picture, nameOf))}
     <div>
       <h2 class="hstack gap-8 text-xl">
-        <svg class="sign" width="24" height="24" viewBox="-12 -12 24 24" aria-hidden="true">
-          <circle r="12" /><path d="M0-5.5V1M0 5.2v.1" />
-        </svg><span>{words.impossible(rule)}</span>
+        <span class="status-mark failed" aria-hidden="true">!</span><span>{words.impossible(rule)}</span>
       </h2>
       {#each facts as fact (fact)}<p>{fact}</p>{/each}
       <p class="sub">
@@ -102,7 +101,7 @@ const changed = $derived(
         <div class="near hstack wrap gap-24 mt-12">
           <SmallPicture logs={near.picture.logs} hidden={near.picture.hidden} {changed} />
           <span class="vstack gap-8">
-            <button type="button" class="btn primary" onclick={() => onplay(near.picture, near.verdict.acts)}>
+            <button type="button" class="btn primary" onclick={onplay}>
               <Icon name="play" />{text.play}
             </button>
             <button type="button" class="btn" onclick={() => drawing.open(near.picture)}>{text.put}</button>
@@ -131,14 +130,6 @@ p {
   margin-top: var(--s-8);
   font-size: var(--t-md);
   line-height: var(--lh-md);
-}
-.sign circle {
-  fill: var(--violation);
-}
-.sign path {
-  stroke: var(--on-viol);
-  stroke-width: 2.4;
-  stroke-linecap: round;
 }
 ol {
   margin: var(--s-12) 0 var(--s-16);

@@ -1,14 +1,16 @@
+<script module lang="ts">
+export { addressForm } from "./address_form.ts";
+</script>
+
 <script lang="ts">
 // The "Can this happen?" page, which checks the entered logs after every edit. Example: `#/possible?logs=1 1
 // 2/1 3/-`.
 import { onDestroy, untrack } from "svelte";
-import type { Act } from "#core/teaching/possible/story.ts";
 import { MEMBERS_MAX, type Picture, pictureText } from "#core/teaching/possible/picture.ts";
 import { POSSIBLE_EN } from "#core/teaching/possible/sentences_en.ts";
 import { POSSIBLE_ZH } from "#core/teaching/possible/sentences_zh.ts";
-import { EXAM_HASH } from "../../addresses/exam.ts";
+import { examHash } from "../../addresses/exam.ts";
 import { hashOf } from "#web/addresses/place.ts";
-import { getSession } from "#web/watch/state/session.ts";
 import { possibleEn } from "./en.ts";
 import { possibleZh } from "./zh.ts";
 import Icon from "../../kit/Icon.svelte";
@@ -23,7 +25,6 @@ import { getPage } from "#web/app/page.svelte.ts";
 import { copyText } from "../../kit/clipboard.ts";
 
 const page = getPage();
-const session = getSession();
 const { router } = page;
 const isChinese = $derived(page.language === "zh");
 const text = $derived(isChinese ? possibleZh : possibleEn);
@@ -33,16 +34,14 @@ const drawing = new Drawing();
 onDestroy(() => drawing.close());
 let copied = $state(false);
 /** The seed of the exam that linked here. It stays in the URL for the link back. */
-const exam = /^\d+$/.exec(router.place.query.get("exam") ?? "")?.[0] ?? null;
+const exam = $derived(router.place.query.get("exam"));
 const address = (picture: Picture): string =>
   hashOf("possible", new URLSearchParams({ logs: pictureText(picture) }));
 
 const asked = $derived(router.place.query.get("logs"));
 $effect(() => {
   const wanted = asked;
-  untrack(() => {
-    if (wanted === null || !drawing.read(wanted)) drawing.open(FIGURES[0]!.picture);
-  });
+  untrack(() => (wanted === null ? drawing.open(FIGURES[0]!.picture) : drawing.read(wanted)));
 });
 // The address always names the picture, so that it can be copied and reloaded.
 $effect(() => {
@@ -58,18 +57,19 @@ async function copy(): Promise<void> {
   if (!copied) page.notice = () => text.byHand;
 }
 
-/** Plays the steps with real members, in the playground. */
-async function play(picture: Picture, acts: readonly Act[]): Promise<void> {
-  const { scope } = router;
-  const { playStory } = await import("./play_story.ts");
-  playStory(session, scope, { picture, acts, exam: null });
+function play(): void {
+  const isSuggestion = drawing.verdict?.kind === "impossible";
+  router.go(
+    "run",
+    new URLSearchParams({ logs: pictureText(drawing.picture), ...(isSuggestion && exam && { exam }) }),
+  );
 }
 </script>
 
 <div class="page page-layout">
   <main class="page-main columns pack-start">
     <div class="written">
-      {#if exam !== null}<p><a href="{EXAM_HASH}?seed={exam}">{text.toExam}</a></p>{/if}
+      {#if exam !== null}<p><a href={examHash(exam)}>{text.toExam}</a></p>{/if}
       <h1 class="page-title">{text.title}</h1>
       <p class="lede">{text.lede}</p>
       <div class="tools hstack wrap gap-8 mt-12">
@@ -96,12 +96,7 @@ async function play(picture: Picture, acts: readonly Act[]): Promise<void> {
           : null}
         {text}
         {nameOf} />
-      <PictureVerdict
-        {drawing}
-        {words}
-        {text}
-        {nameOf}
-        onplay={(picture, acts) => page.act(play(picture, acts))} />
+      <PictureVerdict {drawing} {words} {text} {nameOf} onplay={play} />
     </div>
     <aside>
       <h2 class="hstack stretch wrap spread text-md">

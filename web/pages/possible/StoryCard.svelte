@@ -1,9 +1,8 @@
 <script lang="ts">
 // The steps that lead to a picture, beside the stage that plays them.
-import { type Picture, pictureText } from "#core/teaching/possible/picture.ts";
+import type { Picture } from "#core/teaching/possible/picture.ts";
 import { POSSIBLE_EN } from "#core/teaching/possible/sentences_en.ts";
 import { POSSIBLE_ZH } from "#core/teaching/possible/sentences_zh.ts";
-import { hashOf } from "#web/addresses/place.ts";
 import { getSession } from "#web/watch/state/session.ts";
 import { possibleEn } from "./en.ts";
 import { possibleZh } from "./zh.ts";
@@ -16,10 +15,11 @@ interface Props {
   readonly acts: readonly Act[];
   /** When each step ends, in virtual milliseconds. */
   readonly actEndsMs: readonly number[];
-  readonly exam: string | null;
+  readonly backHash: string;
+  readonly isFromExam: boolean;
   readonly onclose: () => void;
 }
-let { picture, acts, actEndsMs, exam, onclose }: Props = $props();
+let { picture, acts, actEndsMs, backHash, isFromExam, onclose }: Props = $props();
 const page = getPage();
 const { display } = getSession();
 const isChinese = $derived(page.language === "zh");
@@ -48,9 +48,7 @@ const now = $derived.by(() => {
   </ol>
   <p class="sub">
     {text.network}
-    <a href={exam ?? hashOf("possible", new URLSearchParams({ logs: pictureText(picture) }))}>
-      {exam === null ? text.back : text.toExam}
-    </a>
+    <a href={backHash}>{isFromExam ? text.toExam : text.back}</a>
   </p>
 </section>
 

@@ -15,17 +15,10 @@ import {
 import type { ReachabilityVerdict } from "#core/teaching/possible/verdict.ts";
 import { isAborted, JobWorker } from "#workers/jobs/job_worker.ts";
 import type { PictureJobs } from "#workers/jobs/possible/judge_worker.ts";
-
-const startWorker = () =>
-  new Worker(new URL("../../../workers/jobs/possible/judge_worker.ts", import.meta.url), {
-    type: "module",
-    name: "flotilla-judge",
-  });
+import { SEARCH_SECONDS, startJudge } from "./judge.ts";
 
 /** The editor's minimum, because a two-member cluster tolerates no failure. */
 export const ROWS_MIN = 3;
-/** The search's time limit. */
-export const SEARCH_SECONDS = 10;
 const UNDO_STEPS_MAX = 100;
 
 export class Drawing {
@@ -43,7 +36,7 @@ export class Drawing {
   hasFailed = $state(false);
   canUndo = $state(false);
   readonly #undoStack: Picture[] = [];
-  readonly #worker = new JobWorker<PictureJobs, ReachabilityVerdict>(startWorker);
+  readonly #worker = new JobWorker<PictureJobs, ReachabilityVerdict>(startJudge);
 
   /** Replaces the whole picture, and resets the selection. */
   open(picture: Picture): void {
@@ -51,12 +44,10 @@ export class Drawing {
     [this.row, this.column] = [0, 0];
   }
 
-  /** Loads a picture from its URL text. Returns false if the text is invalid. */
-  read(text: string): boolean {
+  /** Opens the picture of an address, unless it is shown already. */
+  read(text: string): void {
     const picture = readPicture(text);
-    if ("kind" in picture || pictureText(picture) === pictureText(this.picture)) return !("kind" in picture);
-    this.open(picture);
-    return true;
+    if (!("kind" in picture) && pictureText(picture) !== pictureText(this.picture)) this.open(picture);
   }
 
   choose(row: number, column: number): void {

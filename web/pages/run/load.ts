@@ -1,4 +1,5 @@
-// The playground with a recorded run: `#/run?…` holds a run, and `#/run?g=…` names a rule of the gallery.
+// The playground with a recorded run: `#/run?…` holds a run, `#/run?g=…` names a rule of the gallery, and
+// `#/run?logs=…` the logs of "Can this happen?".
 
 import { download } from "../../base/download.ts";
 import type { Scope } from "#web/app/router.svelte.ts";
@@ -17,6 +18,12 @@ export async function loadRunLink(query: URLSearchParams, session: Session): Pro
       const isKnown = openRule(session, acquireStage(scope.signal), name);
       if (!isKnown) scope.replace(hashOf("gallery", undefined, [name]));
     };
+  }
+  if (query.has("logs")) {
+    const { default: loadStory } = await download(() => import("../possible/play_story.ts"));
+    const play = await loadStory(query, session);
+    // The logs' own page says why there are no steps.
+    return (scope) => play ? play(acquireStage(scope.signal)) : scope.replace(hashOf("possible", query));
   }
   const slug = query.get("m");
   const [{ loadRun }, { readRunQuery }, words, actsOf] = await Promise.all([

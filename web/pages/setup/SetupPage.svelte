@@ -4,6 +4,8 @@ import type { Session } from "#web/watch/state/session.ts";
 import { FIRST_FORM, formToQuery } from "./form.ts";
 import { type Section, SECTIONS, setupHash } from "./sections.ts";
 
+export { addressForm } from "./address_form.ts";
+
 export function load(place: Place, { page }: Session) {
   const section = sectionOf(place);
   const [named = section] = place.path;

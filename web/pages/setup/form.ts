@@ -62,15 +62,10 @@ export function formToQuery(form: SetupForm): URLSearchParams {
   return query;
 }
 
-/** The reverse of `formToQuery`. A URL can be typed by hand, so invalid values are ignored. */
+/** The reverse of `formToQuery`, for a query that address_form.ts accepts. */
 export function formFromQuery(query: URLSearchParams): SetupForm {
-  const text = (name: string, otherwise: string) => (query.get(name) ?? otherwise).slice(0, FIELD_LENGTH_MAX);
-  const machines = query.getAll("m").slice(0, MACHINE_COUNT_MAX).map((line): SetupMachine => {
-    // URLs contain no blanks, but a name may while it is being typed.
-    const words = line.split(" ");
-    const [peerUrl = "", clientUrl = ""] = words.splice(-2);
-    return { name: cut(words.join(" ")), peerUrl: cut(peerUrl), clientUrl: cut(clientUrl) };
-  });
+  const text = (name: string, otherwise: string) => query.get(name) ?? otherwise;
+  const machines = query.getAll("m").map(machineIn);
   return withoutControls({
     program: query.get("program") === "flotilla" ? "flotilla" : "etcd",
     method: METHODS.find((method) => method === query.get("by")) ?? FIRST_FORM.method,
@@ -82,6 +77,13 @@ export function formFromQuery(query: URLSearchParams): SetupForm {
     machines: machines.length === 0 ? machinesIn(query.get("sites") ?? "") : machines,
     ...tuningIn(query),
   });
+}
+
+/** "NAME PEER-URL CLIENT-URL". URLs contain no blanks, but a name may while it is being typed. */
+function machineIn(line: string): SetupMachine {
+  const words = line.split(" ");
+  const [peerUrl = "", clientUrl = ""] = words.splice(-2);
+  return { name: words.join(" "), peerUrl, clientUrl };
 }
 
 /**
@@ -130,10 +132,6 @@ export function encrypted(form: SetupForm, wanted: boolean): SetupForm {
     clientUrl: change(machine.clientUrl),
   }));
   return { ...form, machines };
-}
-
-function cut(text: string): string {
-  return text.slice(0, FIELD_LENGTH_MAX);
 }
 
 /** The machine after `last`, with a name and an address that none of `machines` has. */

@@ -1,6 +1,8 @@
 <script module lang="ts">
 import { type Fold, FOLDS, setSizing, Sizing } from "./sizing.svelte.ts";
 
+export { addressForm } from "./address_form.ts";
+
 // The description is still there when the visitor comes back from another page.
 const sizing = new Sizing();
 </script>
@@ -61,8 +63,8 @@ $effect.pre(() => {
     else sizing.ignored = [];
     if (opened === "figures") sizing.change({ showsSizes: true });
     const fold = FOLDS.find((fold) => fold === part) ?? (query.has("vs") ? "survive" : null);
+    if (part && ![...FOLDS, "figures", "planner"].includes(part)) page.reportUnknown(["lab", part]);
     if (fold) void unfold(fold);
-    else if (part && !["figures", "planner"].includes(part)) page.reportUnknown(["lab", part]);
     // A link on this page has led to another sheet.
     else if (main && !sizing.said.showsSizes) void showSheet();
   });

@@ -52,7 +52,6 @@ export const sizingEn = {
     edit: "Edit",
     done: "Show the answers",
     assumed: (parts: readonly string[]) => `Assumed: ${parts.join(", ").toLowerCase()}`,
-    ignored: (field: string) => `“${field}” is ignored.`,
     noAnswer: (field: string) => `To get an answer, correct “${field}”.`,
     discard: "Undo my edit",
     members: "Members per site, or the sites’ names",

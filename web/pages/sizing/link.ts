@@ -36,11 +36,12 @@ import {
   roundTripsMeant,
 } from "#core/teaching/sizing/model/round_trips.ts";
 import { ASSUMED_RELEASE } from "#core/teaching/sizing/model/workload.ts";
+import type { Fault } from "#web/addresses/address_form.ts";
 import { allSitesOf, type Said, siteNamesOf } from "./said.ts";
 
 /** What a missing round trip means beside `links=own`. */
 const OWN_LINKS_ROUND_TRIP_MS = 1.5;
-const OTHER_PARAMETERS = ["vs", "assumed", "lang", "table", "zones"];
+const OTHER_PARAMETERS = ["vs", "rtt", "local", "assumed", "lang", "table"];
 /** For a link that has fields, but no placement. */
 const UNSTATED_SITES = "3";
 const IGNORED_MAX = { count: 8, length: 40 };
@@ -179,24 +180,29 @@ export function withTableSettings(query: URLSearchParams): URLSearchParams {
     shared: isShared || query.get("shared") === "none",
     groups: isShared && Number(query.get("groups")) === Math.min(count, SITE_COUNT_MAX),
     groupUp: isShared,
+    zones: !isShared && links !== "own" && count <= SITE_COUNT_MAX,
   };
   // Of a repeated parameter the first counts, so `ignoredIn` lists those that the conversion overrides.
   const rest = [...query].filter(([name]) => isConverted[name] !== true);
   return new URLSearchParams([...Object.entries({ ...(rtt && { rtt }), sites, zoneUp }), ...rest]);
 }
 
-/** The settings of a link that have no effect, as "name=value". The form reports unreadable fields itself. */
-export function ignoredIn(query: URLSearchParams, sites: readonly Site[]): string[] {
+/** Null if the link's round trips can be read for these sites. */
+export function faultInRoundTrips(query: URLSearchParams, sites: readonly Site[]): Fault | null {
   const compared = parsePlacement(query.get("vs") ?? "");
+  const allSites = allSitesOf(sites, compared.ok ? compared.placement.sites : []);
+  const text = query.get("rtt") ?? "";
+  if (listedRoundTrips(text, allSites).size > 0) return null;
+  const read = readRoundTrips(text, placementOf(everySite(allSites)));
+  return read.ok ? { kind: "notLike", example: "A-B=2,A-C=30" } : { kind: "refused", why: read.error };
+}
+
+/** The settings of a link that can be read, but have no effect, as "name=value". */
+export function ignoredIn(query: URLSearchParams): string[] {
   const isUsed = (name: string, value: string): boolean => {
     switch (name) {
-      case "rtt":
-        return listedRoundTrips(value, allSitesOf(sites, compared.ok ? compared.placement.sites : [])).size >
-          0;
-      case "local":
-        return roundTripIn(value) !== null;
-      case "leader":
-        return statedValue({ sites, roundTrips: new Map(), fields: { leader: value } }, name) !== null;
+      case "zones":
+        return query.get("links") === "own";
       case "sites":
       case "choose":
       case "size":
@@ -228,7 +234,12 @@ export function withPlannerSettings(query: URLSearchParams): URLSearchParams {
   const survive = GOALS[`${query.get("failures") ?? 1}/${query.get("zone") ?? ""}`];
   const choose = Array.from({ length: siteCountIn(query) }, (_, site) => siteLetter(site)).join();
   const RENAMED: Readonly<Record<string, string>> = { target: "availability", within: "latency" };
-  const rest = [...query].filter(([name]) => !survive || (name !== "failures" && name !== "zone"))
+  const isConverted: Readonly<Record<string, boolean>> = {
+    failures: survive !== undefined,
+    zone: survive !== undefined,
+    zones: !query.has("links") && Number(query.get("zones")) <= SITE_COUNT_MAX,
+  };
+  const rest = [...query].filter(([name]) => isConverted[name] !== true)
     .map(([name, value]) => [Object.hasOwn(RENAMED, name) ? RENAMED[name]! : name, value]);
   const distance = query.has("rtt") || query.has("links") ? {} : { rtt: "zones", assumed: "rtt" };
   return new URLSearchParams([

@@ -82,7 +82,7 @@ export class Sizing {
     };
     this.#distanceOfCounts = this.said.distance === "zones" ? "zones" : null;
     this.isComparing = texts.vs !== "";
-    this.ignored = ignoredIn(query, stated.sites);
+    this.ignored = ignoredIn(query);
     this.#showTexts();
     if (!isRead) this.typePlacement("sites", texts.sites!);
     if (comparedSites === null) this.typePlacement("vs", texts.vs);

@@ -49,7 +49,6 @@ export const sizingZh: SizingStrings = {
     edit: "编辑",
     done: "查看结果",
     assumed: (parts) => `假设值：${parts.join("、")}`,
-    ignored: (field) => `“${field}”未被采用。`,
     noAnswer: (field) => `请先改正“${field}”，才能给出结论。`,
     discard: "撤销这次修改",
     members: "各站点的成员数，或站点名",

@@ -77,8 +77,6 @@ export const crashesEn = {
     `That is since the crash; since the earlier step-down, ${duration(leaderlessMs)}.`,
   cutShort: "A violation stops the playback before that.",
 
-  badAddress: "This address has a mistake",
-  example: "An address that works:",
   faults: {
     unknownName: `There is no such setting. The settings are ${PARAMETERS.join(", ")}.`,
     repeated: "This setting is given twice. To compare values, separate them with commas.",

@@ -17,15 +17,16 @@ import { OWN_ADDRESS } from "#web/watch/model/lane.ts";
 import { resultsHash, trials } from "#web/watch/parts/timing/trials.svelte.ts";
 import type { Session } from "#web/watch/state/session.ts";
 import { withoutSentence } from "#workers/share/link_text.ts";
-import BadAddress from "./BadAddress.svelte";
+import BadAddress from "../bad_address/BadAddress.svelte";
+import { mistakeOf } from "./address_mistake.ts";
 import { choice } from "./choice.svelte.ts";
 import CrashesPage from "./CrashesPage.svelte";
 
-export default async function loadCrashes({ query }: Place, session: Session): Promise<LoadedPage> {
-  const pairs = [...withoutSentence(query, ["v", "seed", "crash"])].filter(([name]) => name !== "lang");
+export default async function loadCrashes(place: Place, session: Session): Promise<LoadedPage> {
+  const pairs = [...withoutSentence(place.query, ["v", "seed", "crash"])].filter(([name]) => name !== "lang");
   const address = readAddress(pairs);
   const loaded: LoadedPage = "kind" in address
-    ? { component: BadAddress, props: { fault: address } }
+    ? { component: BadAddress, props: { mistake: mistakeOf(address, place) } }
     : await experimentsPage(session, address);
   const clusterHash = clusterHashFrom(session.page);
   return {

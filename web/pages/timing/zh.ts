@@ -68,8 +68,6 @@ export const crashesZh: CrashesStrings = {
   steppedDown: (leaderlessMs) => `这从崩溃算起；从此前的退位算起是${duration(leaderlessMs)}。`,
   cutShort: "在那之前不变式已被破坏，播放到此为止。",
 
-  badAddress: "这个地址有误",
-  example: "一个可用的地址：",
   faults: {
     unknownName: `没有这项设置。可用的设置有 ${PARAMETERS.join("、")}。`,
     repeated: "这项设置出现了两次。要比较多个值，请用逗号分隔。",

@@ -51,8 +51,6 @@ export type ExamItem =
     readonly members: readonly MemberId[];
   };
 
-export const EXAM_SEED_MAX = 9_999;
-
 /** Ten items about logs in random order, then one for each other topic, then three on sizing. */
 export function closingExam(seed: number): readonly ExamItem[] {
   const prng = new Prng(seed);

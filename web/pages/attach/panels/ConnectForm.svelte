@@ -29,7 +29,11 @@ let { at, text, onconnect }: Props = $props();
 let typed = $derived(at.slice(0, ENDPOINTS_LENGTH_MAX));
 let user = $state("");
 let password = $state("");
-let error: EndpointError | null = $state.raw(null);
+/** A link's mistake shows at once, and a typed one when the visitor connects. */
+let error: EndpointError | null = $derived.by(() => {
+  const linked = readEndpoints(at);
+  return "kind" in linked && linked.kind !== "none" ? linked : null;
+});
 let permission: NetworkPermission = $state("none");
 $effect(() => {
   const read = readEndpoints(typed.trim() || text.example);

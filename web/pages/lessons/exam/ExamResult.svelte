@@ -42,7 +42,7 @@ const again = $derived(
 async function show(item: Exclude<ExamItem, { kind: "sizing" }>): Promise<void> {
   const { scope } = page.router;
   const { showCase, showExplanation } = await import("./show_explanation.ts");
-  if (item.kind !== "case") showExplanation(session, scope, item, address);
+  if (item.kind !== "case") await showExplanation(session, scope, item, address);
   else if (isScripted(item.asked)) await showCase(scope, item.asked, address);
 }
 </script>

@@ -1,6 +1,7 @@
 // The state of one exam: its questions, the reader's answers, and the lessons to review.
 
-import { EXAM_SEED_MAX, type ExamItem, type TaughtIn } from "#core/teaching/lessons/exam/closing_exam.ts";
+import { EXAM_SEED_MAX } from "#web/addresses/exam.ts";
+import { type ExamItem, type TaughtIn } from "#core/teaching/lessons/exam/closing_exam.ts";
 import { isAborted, JobWorker } from "#workers/jobs/job_worker.ts";
 import type { ExamJobs } from "#workers/jobs/lessons/exam_worker.ts";
 import { EXAM_SLUG } from "#web/addresses/exam.ts";

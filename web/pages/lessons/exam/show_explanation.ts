@@ -6,32 +6,29 @@ import type { ScriptedCase } from "#core/teaching/lessons/exam/cases.ts";
 import { clusterOf } from "#core/teaching/lessons/exam/closing_exam.ts";
 import { pictureText } from "#core/teaching/possible/picture.ts";
 import { runQuery } from "#workers/share/run_link.ts";
-import { playStory } from "../../possible/play_story.ts";
 import type { Scope } from "#web/app/router.svelte.ts";
 import type { Session } from "#web/watch/state/session.ts";
 import { hashOf } from "#web/addresses/place.ts";
-import { paused } from "#web/watch/state/sharing/open_run.ts";
 import type { LogsItem } from "./exam_words.ts";
 
 /** @param exam its address, for the way back. */
-export function showExplanation(session: Session, scope: Scope, item: LogsItem, exam: string): void {
+export async function showExplanation(
+  session: Session,
+  scope: Scope,
+  item: LogsItem,
+  exam: string,
+): Promise<void> {
   const { picture } = item;
   if (item.kind === "picture") {
-    const { verdict } = item;
-    if (verdict.kind !== "impossible") {
-      return playStory(session, scope, { picture, acts: verdict.acts, exam });
-    }
-    // That page names the rule, and plays the nearest picture that is possible.
-    return scope.go(
-      hashOf("possible", new URLSearchParams({ logs: pictureText(picture), exam: seedIn(exam) })),
-    );
+    const query = new URLSearchParams({ logs: pictureText(picture), exam: seedIn(exam) });
+    // The logs' own page names the rule, and plays the nearest picture that is possible.
+    return scope.go(hashOf(item.verdict.kind === "impossible" ? "possible" : "run", query));
   }
-  scope.go(hashOf("playground"), ({ signal }) => {
-    const { questions, page } = session;
-    const stage = session.stageLock.acquire(signal);
-    stage.open(paused(clusterOf(picture, item.acts)));
+  const run = clusterOf(picture, item.acts);
+  scope.go(hashOf("run", await runQuery(fileOf(run))), () => {
+    const { questions, page, stageLock } = session;
     page.act(
-      stage.wait(questions.ask(item.question)).then(() => {
+      stageLock.handle.wait(questions.ask(item.question)).then(() => {
         questions.linkToExam(exam);
         return questions.show();
       }),

@@ -14,7 +14,6 @@ import { explanationOf } from "../explanations.ts";
 import { learnZh } from "../zh.ts";
 import { briefIn, FIXED_IDS, hasSolved } from "./attempts.ts";
 import BriefBoard from "./BriefBoard.svelte";
-import { announced } from "#web/kit/announced.ts";
 
 let { lessons, progress }: { readonly lessons: readonly Lesson[]; readonly progress: CourseProgress } =
   $props();
@@ -74,9 +73,6 @@ function otherBrief(present: number): BriefId {
         </nav>
         <p class="text-md sub not-on-phone">{words.lede}</p>
       </div>
-      {#if !asked && (query.has("seed") || query.has("brief"))}<p class="warn mb-12" {@attach announced}>
-          {words.unknown(PUZZLE_SEEDS.max)}
-        </p>{/if}
       <NotKept {progress} />
       <BriefBoard {id} {progress} learnText={text} nextLesson={ownCluster} {onward} />
       {#if id[0] === "seed"}<p class="sub mt-24">{words.seed(id[1])}</p>{/if}

@@ -18,8 +18,6 @@ export const yourTurnEn = {
   briefs: "Briefs",
   brief: (number: number, isSolved: boolean) => `Brief ${number}${isSolved ? ", solved" : ""}`,
   another: "Another",
-  unknown: (seedMax: number) =>
-    `This address names no brief, so here is another. Briefs are numbered 1 to 3, and seeds 1 to ${seedMax}.`,
   seed: (seed: number) => `Seed ${seed}. Everyone who opens this address gets the same brief.`,
   sites: (count: number) => `You have ${COUNTS[count]} sites.`,
   task: "Use as few members as you can.",

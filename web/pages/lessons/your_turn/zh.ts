@@ -11,7 +11,6 @@ export const yourTurnZh: YourTurnStrings = {
   briefs: "题目",
   brief: (number, isSolved) => `第 ${number} 题${isSolved ? "，已完成" : ""}`,
   another: "再来一题",
-  unknown: (seedMax) => `这个地址没有对应的题目，已为你另选一题。题号是 1 到 3，种子是 1 到 ${seedMax}。`,
   seed: (seed) => `种子 ${seed}。打开这个地址的人都会得到同一道题。`,
   sites: (count) => `你有${spelledCount(count)}站点。`,
   task: "用的成员越少越好。",

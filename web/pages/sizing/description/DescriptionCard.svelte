@@ -5,7 +5,6 @@ import { summaryOf } from "#core/teaching/sizing/answers/summary.ts";
 import type { SizingStrings } from "../en.ts";
 import { getSizing } from "../sizing.svelte.ts";
 import { lettered } from "./edit_sites.ts";
-import Problems from "./Problems.svelte";
 
 let { text }: { text: SizingStrings } = $props();
 const sizing = getSizing();
@@ -36,7 +35,6 @@ const assumed = $derived(
   </span>
   <span class="accent-text nowrap">{text.editor.edit}</span>
 </button>
-{#if !sizing.showsForm}<Problems {text} />{/if}
 
 <style>
 button {

@@ -10,7 +10,6 @@ import type { SizingStrings } from "../en.ts";
 import { getSizing } from "../sizing.svelte.ts";
 import FieldInput from "./FieldInput.svelte";
 import PlacementEditor from "./PlacementEditor.svelte";
-import Problems from "./Problems.svelte";
 import RoundTripsEditor from "./RoundTripsEditor.svelte";
 import WorkloadEditor from "./WorkloadEditor.svelte";
 
@@ -106,7 +105,6 @@ const parts = $derived([
       </div>
     {/if}
   {/each}
-  {#if opened === null}<Problems {text} />{/if}
 </div>
 
 <style>

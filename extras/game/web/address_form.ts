@@ -1,0 +1,18 @@
+// The addresses under `#/play`. The projector explains a missing or wrong key itself.
+
+import { type AddressForm, anyText, type Fault, oneOf } from "#web/addresses/address_form.ts";
+import type { Place } from "#web/addresses/place.ts";
+import { ROUND_NAMES } from "../core/rounds.ts";
+import { CLASSROOM_PATH, PLAN } from "./addresses.ts";
+import { answersText, readAnswers } from "./member_game.svelte.ts";
+
+export function addressForm({ path: [name] }: Place): AddressForm {
+  if (name === CLASSROOM_PATH) return { partCountMax: 1, parameters: { key: anyText } };
+  if (name === PLAN) return { partCountMax: 1 };
+  return { parts: [oneOf(ROUND_NAMES)], parameters: { a: faultInAnswers } };
+}
+
+function faultInAnswers(text: string): Fault | null {
+  const isWhole = answersText(readAnswers(text)) === text.toLowerCase().replace(/\.+$/, "");
+  return isWhole ? null : { kind: "notLike", example: "yyy.yny.y" };
+}

@@ -1,0 +1,83 @@
+/// <reference lib="dom" />
+// No page answers a broken address with a default: each names the mistake, and none complains of a good one.
+
+import assert from "node:assert/strict";
+import { globSync, readFileSync } from "node:fs";
+import type { Page } from "playwright-core";
+import { hashOf, PAGE_NAMES, parseHash } from "#web/addresses/place.ts";
+import { ROOT } from "../../support/dom/bundle.ts";
+import { pageWalk } from "../../support/in_process.ts";
+import { BROKEN, brokenFrom, WORKING } from "./addresses.ts";
+
+const MESSAGES = "main [role=alert], main .warn, [data-notice], [data-link=noClass], [data-no-answer]";
+
+Deno.test("the addresses cover every page, and every parameter that a page reads", () => {
+  const places = [...WORKING, ...BROKEN].map(parseHash);
+  const covered = new Set(places.flatMap(({ query }) => [...query.keys()]));
+
+  const sources = globSync(["web/**/*.{ts,svelte}", "extras/*/web/**/*.{ts,svelte}", "workers/share/*.ts"], {
+    cwd: ROOT,
+  });
+  const read = sources.flatMap((path) =>
+    readFileSync(`${ROOT}/${path}`, "utf8").match(/(?<=query\.(get|getAll|has)\(")[\w-]+/g) ?? []
+  );
+
+  assert.deepEqual(PAGE_NAMES.filter((name) => !places.some(({ pageName }) => pageName === name)), []);
+  assert(read.length > 50, `only ${read.length} readings were found`);
+  assert.deepEqual([...new Set(read)].filter((name) => !covered.has(name)), []);
+});
+
+for (const pageName of PAGE_NAMES) {
+  const isOwn = (address: string) => parseHash(address).pageName === pageName;
+
+  pageWalk(`every broken address of the page "${pageName}" gets a message`, 1, async ({ page, url }) => {
+    const silent: string[] = [];
+    const ofDefault = await messagesAt(page, url + hashOf(pageName));
+    const visit = async (address: string, usual: readonly string[]) => {
+      const messages = await messagesAt(page, url + address);
+      const isSilent = messages.every((message) => [...usual, ...ofDefault].includes(message));
+      if (isSilent) silent.push(address.slice(0, 200));
+    };
+
+    for (const address of WORKING.filter(isOwn)) {
+      // A working address may have warnings of its own, such as about its cluster.
+      const usual = await messagesAt(page, url + address);
+      assert.deepEqual(await complaintsOf(page), [], address);
+      const tracked = `${address}${address.includes("?") ? "&" : "?"}utm_source=mail&fbclid=1&lang=en`;
+      assert.deepEqual(await messagesAt(page, url + tracked), usual, tracked);
+      for (const broken of brokenFrom(address)) await visit(broken, usual);
+    }
+    for (const broken of BROKEN.filter(isOwn)) await visit(broken, []);
+
+    assert.deepEqual(silent, []);
+  });
+}
+
+pageWalk("every address with parameters in the manual and the lessons works", 1, async ({ page, url }) => {
+  const texts = globSync(["*.md", "docs/**/*.md", "lessons/**/*.md"], { cwd: ROOT })
+    .map((path) => readFileSync(`${ROOT}/${path}`, "utf8"));
+  const addresses = new Set(
+    texts.flatMap((text) => text.match(/(?<=^|[`(])#\/[\w/-]*\?[^`)\n…]+(?=[`)]|$)/gm) ?? []),
+  );
+  addresses.delete("#/incidents?file=NAME.json");
+
+  assert(addresses.size > 10, `only ${addresses.size} addresses were found`);
+  for (const address of addresses) {
+    await messagesAt(page, url + address);
+    assert.deepEqual(await complaintsOf(page), [], address);
+  }
+});
+
+async function complaintsOf(page: Page): Promise<string[]> {
+  const ignored = await page.getByText("so it is ignored").allInnerTexts();
+  return [...ignored, ...await page.locator("[role=alert], [data-notice], [data-no-answer]").allInnerTexts()];
+}
+
+async function messagesAt(page: Page, address: string): Promise<string[]> {
+  // A notice stays until another page opens.
+  await page.goto(address.replace(/#.*/, "#/learn/explain"));
+  await page.locator("[data-notice]").waitFor({ state: "detached" });
+  await page.goto(address);
+  await page.waitForFunction(() => document.querySelector("[data-navigating]") === null);
+  return await page.locator(MESSAGES).allInnerTexts();
+}

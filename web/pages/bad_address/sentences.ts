@@ -1,0 +1,45 @@
+// Phrases a mistake in an address.
+
+import type { Fault, Mistake } from "#web/addresses/address_form.ts";
+import type { Page } from "#web/app/page.svelte.ts";
+import { badAddressEn, type BadAddressStrings } from "./en.ts";
+import { badAddressZh } from "./zh.ts";
+
+const TEXT_LENGTH_MAX = 200;
+
+export function badAddressText({ language }: Page): BadAddressStrings {
+  return language === "zh" ? badAddressZh : badAddressEn;
+}
+
+export function shortText({ text }: Mistake): string {
+  return text.length > TEXT_LENGTH_MAX ? `${text.slice(0, TEXT_LENGTH_MAX)}…` : text;
+}
+
+export function faultSentence(fault: Fault, page: Page): string {
+  const text = badAddressText(page);
+  switch (fault.kind) {
+    case "unknownPart":
+    case "repeated":
+      return text[fault.kind];
+    case "unknownName":
+      return fault.names.length === 0 ? text.noNames : text.unknownName(fault.names);
+    case "notOneOf":
+      return text.notOneOf(fault.choices);
+    case "notInRange":
+      return text.notInRange(fault.min, fault.max);
+    case "notLike":
+      return text.notLike(fault.example);
+    case "tooLong":
+    case "tooMany":
+      return text[fault.kind](fault.max);
+    case "conflict":
+    case "needs":
+      return text[fault.kind](fault.other);
+    case "notPrinted":
+      return text.notPrinted(fault.command);
+    case "refused":
+      return page.text.reason(fault.why);
+    case "explained":
+      return fault.sentences[page.language];
+  }
+}

@@ -1,0 +1,23 @@
+// The addresses under `#/learn`. The list of lessons names an unknown lesson or step itself.
+
+import { course } from "virtual:lessons";
+import { OWN_CLUSTER } from "#core/teaching/lessons/course/lesson.ts";
+import { FIXED_BRIEFS, PUZZLE_SEEDS } from "#core/teaching/sizing/briefs/draw.ts";
+import { type AddressForm, type Check, inRange, oneOf } from "#web/addresses/address_form.ts";
+import { EXAM_SEED_MAX, EXAM_SLUG } from "#web/addresses/exam.ts";
+import { lessonNamed } from "#web/addresses/lessons.ts";
+import type { Place } from "#web/addresses/place.ts";
+import { SHEET_SLUG } from "#web/addresses/revise.ts";
+import { YOUR_TURN } from "#web/addresses/your_turn.ts";
+
+export function addressForm({ path: [name, step], query }: Place): AddressForm {
+  if (name === undefined) return { parameters: { part: oneOf(["sizing"]) } };
+  if (name === EXAM_SLUG) return { partCountMax: 1, parameters: { seed: inRange(1, EXAM_SEED_MAX) } };
+  if (name === SHEET_SLUG) return { partCountMax: 1 };
+  const takesBrief = step === YOUR_TURN || lessonNamed(course.lessons, name)?.slug === OWN_CLUSTER;
+  if (!takesBrief) return { partCountMax: 2 };
+  const brief: Check = query.has("seed")
+    ? () => ({ kind: "conflict", other: "seed" })
+    : inRange(1, FIXED_BRIEFS.length);
+  return { partCountMax: 2, parameters: { brief, seed: inRange(1, PUZZLE_SEEDS.max) } };
+}
