@@ -88,7 +88,7 @@ function sideShownFor(part: UrlPart, dispute: UrlDispute, { members, hosts }: Pa
   const isPublished = ({ host, port }: Endpoint) =>
     !hasHost(container, host) &&
     (container?.ports ?? []).some(({ outer, inner }) => outer === port && peerPorts.includes(inner));
-  const shownByOne = (isRight: (url: Endpoint) => boolean) => {
+  const shownByOne = (isRight: (url: Endpoint) => boolean): Typo["side"] | null => {
     if (isRight(advertised) === isRight(listed)) return null;
     return isRight(listed) ? "member" : "list";
   };
