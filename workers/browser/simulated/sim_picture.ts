@@ -4,7 +4,7 @@ import type { MemberId } from "#core/base/ids.ts";
 import { HELD_AT_MS, type PlannedEvent } from "#core/cluster/sim/event_queue.ts";
 import { withLogOnDisk } from "#core/member/view/stopped_view.ts";
 import { type LastView, lastViewOf, viewOnDisk } from "#core/cluster/timeline/last_view.ts";
-import type { SimRun } from "#core/cluster/timeline/run.ts";
+import type { RunEvent, SimRun } from "#core/cluster/timeline/run.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame, Flight, HostedMember } from "#core/cluster/frame/frame.ts";
 import type { LinkCut } from "#core/cluster/network/links.ts";
@@ -32,6 +32,8 @@ export class SimPicture {
   #stopped: Flight[] = [];
   /** Each member's last view while it ran; null when there is none. */
   readonly #lastView = new Map<MemberId, LastView | null>();
+  /** The newest event at the last frame of the present. */
+  #shownEventNumber = 0;
   readonly #readFromDisk = new WeakSet<LastView>();
   /** The members as they were shown where the run began. */
   readonly #shownBefore: readonly HostedMember[];
@@ -83,6 +85,7 @@ export class SimPicture {
         ...(hasDamagedDisk(run, id) && { hasDamagedDisk: true }),
       };
     });
+    if (isPresent) this.#shownEventNumber = run.eventNumber;
     const waiting = newcomersIn(run, members);
     for (const { info: { id, name } } of waiting) {
       members.push({
@@ -157,11 +160,18 @@ export class SimPicture {
    */
   #lastSeen(id: MemberId, run: SimRun, pastOf: SimRun | null): LastView | null {
     const known = pastOf === null ? this.#lastView.get(id) : undefined;
-    if (known !== undefined) return known;
-    const last = lastViewOf(pastOf ?? run, id, run.nowMs);
-    if (last !== null) return last;
+    if (known !== undefined && !this.#hasUnseenEvents(id, run)) return known;
+    const last = lastViewOf(pastOf ?? run, id, run.nowMs) ?? known;
+    if (last !== undefined) return last;
     const before = this.#shownBefore.find((member) => member.id === id);
     return before?.view ? { view: before.view, viewAtMs: before.viewAtMs } : viewOnDisk(run, id);
+  }
+
+  /** At a high speed, a member can win an election and crash between two frames. */
+  #hasUnseenEvents(id: MemberId, { events }: SimRun): boolean {
+    const isUnseen = ({ number }: RunEvent) => number > this.#shownEventNumber;
+    const newest = events.findLast((one) => one.member === id || !isUnseen(one));
+    return newest !== undefined && isUnseen(newest);
   }
 
   flightsOf(run: SimRun, planned: readonly PlannedEvent[]): readonly Flight[] {
