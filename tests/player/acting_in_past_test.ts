@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { pageTest } from "../support/in_process.ts";
+import { turnOnAllControls } from "../support/watch_steps.ts";
 import { expect } from "../support/shown.ts";
 import { runThroughFailover, seekTo } from "./time_steps.ts";
 
@@ -63,5 +64,27 @@ pageTest(
     await page.waitForFunction((ms) => flotilla.run().nowMs > ms, branchedAtMs);
     await seekTo(page, branchedAtMs);
     assert.equal(await lastIndex(), before);
+  },
+);
+
+pageTest(
+  "a branch that has outrun the run beside it says where that one ends",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/run?s=1&n=3&p=teach&r=etcd&at=40`);
+    await page.waitForFunction(() => flotilla.run().kind === "run");
+    await turnOnAllControls(page);
+    await page.evaluate(() => flotilla.lookAt(10));
+    await page.keyboard.press("f");
+    await page.getByRole("button", { name: /^Compare with/ }).click();
+    await expect(page.locator("[data-parting]")).toHaveText("No difference so far");
+
+    await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
+    await page.waitForFunction(() => flotilla.leader() !== null);
+    await page.evaluate(() => flotilla.pauseClock());
+
+    await expect(page.locator("[data-parting]")).toHaveText(
+      /^Run \d ends at 0\.\d+ s\. Until then, the runs agree\.$/,
+    );
   },
 );

@@ -17,6 +17,12 @@ const { display, player, stageLock } = getSession();
 const text = $derived(page.text.runs);
 const beside = $derived(player.runs.beside);
 const parting = $derived(player.runs.divergence);
+/** Set once the stage has gone past the end of the other run, whose picture then stands still. */
+const endedMs = $derived.by(() => {
+  const toMs = beside?.cluster.span?.toMs ?? Infinity;
+  return Math.floor(display.moment.nowMs) > toMs ? toMs : null;
+});
+const seconds = (ms: number) => (ms / 1000).toFixed(3);
 /** The gallery's two runs are named "with the rule" and "without the rule". */
 const called = (lane: Lane) =>
   names
@@ -49,8 +55,11 @@ const name = (event: ClusterEvent | null) =>
           type="button"
           class="btn sm"
           onclick={() => page.act(player.seek(parting.atMs))}>
-          {text.partedAt((parting.atMs / 1000).toFixed(3))}
-        </button>{:else}{text.notParted}{/if}
+          {text.partedAt(seconds(parting.atMs))}
+        </button>{:else if endedMs !== null}{text.endsAt(
+          called(beside),
+          seconds(endedMs),
+        )}{:else}{text.notParted}{/if}
     </p>
     <section class="half region" aria-label={called(player.lane)} bind:clientWidth={width}>
       <header>
@@ -100,5 +109,24 @@ header p {
   grid-column: 1 / -1;
   padding: var(--s-8);
   border-bottom: 1px solid var(--line);
+}
+/* On a phone in landscape, each stage needs all the height that is left. */
+@media (max-height: 619.9px) {
+  .parting {
+    padding-block: 0;
+  }
+  header {
+    display: flex;
+    align-items: baseline;
+    gap: var(--s-8);
+    padding: var(--s-4) var(--s-12) 0;
+  }
+  header h2 {
+    flex: none;
+  }
+  header p {
+    font-size: var(--t-sm);
+    line-height: 16px;
+  }
 }
 </style>

@@ -46,7 +46,6 @@ export const runsEn = {
   disagreesHere: "The replay of this moment differs from what was recorded.",
   branch: "Branch here",
   lanes: "Runs",
-  watched: (seconds: string) => `no progress in ${seconds} s of cluster time`,
   runHasCode:
     "The members of this run execute code from this link or file. Read it first: it plays only when you allow it. The code runs in a sandbox, with no access to this page or the network.",
   playIt: "Play the run",
@@ -63,7 +62,8 @@ export const runsEn = {
   correctRaft: "With correct Raft",
   ownRaft: "With your program",
   notParted: "No difference so far",
-  nothing: "nothing",
+  endsAt: (run: string, seconds: string) => `${run} ends at ${seconds} s. Until then, the runs agree.`,
+  nothing: "nothing at that moment",
   stopAt: "Stop at",
   stoppedAt: (event: string) => `Paused because “Stop at” is set to “${event}”.`,
   stops: {

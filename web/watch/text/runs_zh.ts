@@ -40,7 +40,6 @@ export const runsZh: typeof runsEn = {
   disagreesHere: "此刻的重放与当时的记录不同。",
   branch: "从这里分支",
   lanes: "运行",
-  watched: (seconds) => `集群时间 ${seconds} 秒，没有进展`,
   runHasCode:
     "这次运行里的成员执行的是链接或文件带来的代码。先读一遍，你同意之后才会播放。代码在沙箱里运行，碰不到这个页面，也碰不到网络。",
   playIt: "播放这次运行",
@@ -56,7 +55,8 @@ export const runsZh: typeof runsEn = {
   diverged: "从这里起不同",
   partedAt: (seconds) => `从 ${seconds} 秒起不同`,
   notParted: "到目前没有差别",
-  nothing: "没有事件",
+  endsAt: (run, seconds) => `${run} 止于 ${seconds} 秒。在此之前，两次运行相同。`,
+  nothing: "那一刻没有事件",
   stopAt: "自动暂停",
   stoppedAt: (event) => `已暂停：“自动暂停”设为了“${event}”。`,
   stops: {

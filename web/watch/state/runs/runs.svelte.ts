@@ -14,7 +14,7 @@ import {
   rootOf,
   type StageOwner,
 } from "#web/watch/model/lane.ts";
-import { type Divergence, divergenceOf } from "./time_events.ts";
+import { type Divergence, divergenceOf } from "./divergence.ts";
 import { holdsWork, pressesOf, slotOf, surplusLane } from "./visitor_work.ts";
 import { Emitter } from "../emitter.ts";
 
@@ -91,7 +91,7 @@ export class Runs {
   findDivergence(): void {
     this.divergence = this.beside === null || this.besideIsOther
       ? null
-      : divergenceOf(this.lane, this.beside);
+      : divergenceOf(this.lane.cluster, this.beside.cluster);
   }
 
   /** Branches from the run on the stage. The branch takes the stage. */
