@@ -142,13 +142,19 @@ export class AccountBuilder {
 
   #recover(
     member: MemberId,
-    { term, snapshotIndex, entryCount }: Extract<TraceEvent, { kind: "recovered" }>,
+    { term, snapshotIndex, entryCount, tornBytes }: Extract<TraceEvent, { kind: "recovered" }>,
   ): void {
     const lastIndex = snapshotIndex + entryCount, { heading } = this.#ledger.sections.at(-1)!;
     if (lastIndex === 0) return;
     if (heading.kind === "start" && heading.from !== "midway") {
       this.#ledger.retitle({ kind: "start", from: "disks" });
-    } else this.#ledger.add({ kind: "recovered", member, term, lastIndex });
+    } else {this.#ledger.add({
+        kind: "recovered",
+        member,
+        term,
+        lastIndex,
+        ...(tornBytes > 0 && { tornBytes }),
+      });}
   }
 
   #stop(member: MemberId): void {

@@ -154,7 +154,7 @@ export class Storms {
 
   #downfallIn({ member, term, why }: StepDown): Downfall {
     if (why.kind === "higherTerm") return this.#challengeSince(term);
-    if (why.kind === "unknown") return "explained";
+    if (why.kind !== "noQuorum") return "explained";
     const silent = why.tally.parts.filter(({ kind }) => kind === "unanswered" || kind === "lossy");
     if (silent.length === 0) return "explained";
     const toMs = this.#clock.nowMs;

@@ -136,12 +136,13 @@ export const OUTCOMES: { readonly [One in Outcome as One["kind"]]: readonly Omit
   stepDown: [
     { member: A, term: 2, why: { kind: "higherTerm", term: 3, from: B } },
     { member: A, term: 2, why: { kind: "noQuorum", withinMs: 180, tally: ALONE } },
+    { member: A, term: 2, why: { kind: "removed" } },
     { member: A, term: 2, why: { kind: "unknown" } },
   ],
   stillLeads: [{ member: A, tally: QUORUM }],
   heldOff: [{ member: A, tally: ALONE }],
   noQuorum: [{ member: A, tally: ALONE }],
-  recovered: [{ member: A, term: 2, lastIndex: 9 }],
+  recovered: [{ member: A, term: 2, lastIndex: 9 }, { member: A, term: 2, lastIndex: 9, tornBytes: 40 }],
   stopped: [
     { member: A, why: { kind: "removed" } },
     { member: A, why: { kind: "diskFailed", error: "ENOSPC" } },

@@ -62,6 +62,7 @@ export class Witness {
         const { why } = outcome;
         assert(!member!.leads && why.kind !== "unknown");
         this.checked.add(`stepDown ${why.kind}`);
+        if (why.kind === "removed") return assert(!sim.view(member!.id)!.config.voters.includes(member!.id));
         if (why.kind === "noQuorum") return assert(why.tally.count <= sim.ids.length / 2);
         return assert(
           why.term > outcome.term && this.#wasSent({ from: why.from, to: member!.id, term: why.term }),

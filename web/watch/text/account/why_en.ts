@@ -89,6 +89,8 @@ export function why(outcome: Outcome, n: Names): string {
           `Every ${withinMs} ms, a leader checks that it has heard from a quorum (${
             quorum(tally)
           }). It counted ${tally.count}.`,
+        removed: () =>
+          "It had applied its own removal. Members that apply it too stop responding to it, so its next quorum check failed.",
         unknown: () => UNKNOWN,
       }, why),
     stillLeads: ({ tally, mayBeReplaced }) =>

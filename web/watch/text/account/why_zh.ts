@@ -81,6 +81,8 @@ export function why(outcome: Outcome, n: Names): string {
           } 的消息带着任期 ${seen.term}。任期更高的一方总是优先。`,
         noQuorum: ({ withinMs, tally }) =>
           `领导者每 ${withinMs} 毫秒检查一次是否收到过${quorum(tally)}的响应。这次只有 ${tally.count} 个。`,
+        removed: () =>
+          "它已经应用了移除自己的条目。其他成员应用之后就不再响应它，所以它的下一次法定人数检查没有通过。",
         unknown: () => UNKNOWN,
       }, why),
     stillLeads: ({ tally, mayBeReplaced }) =>

@@ -1,7 +1,7 @@
 // The rules behind the outcomes: where each is published, the functions that implement it, and the gallery's
 // run without it.
 
-import type { ElectionFailure, Outcome, Progress } from "#core/cluster/account/lines.ts";
+import type { ElectionFailure, Outcome, Progress, StepDownCause } from "#core/cluster/account/lines.ts";
 import type { BrokenRuleKey } from "#core/cluster/broken_rules.ts";
 import { refusalOf } from "#web/watch/text/account/words.ts";
 
@@ -98,6 +98,13 @@ const OF_REFUSAL: Readonly<Record<ReturnType<typeof refusalOf>, readonly RuleNam
   other: [],
 };
 
+const OF_STEP_DOWN: Readonly<Record<StepDownCause["kind"], readonly RuleName[]>> = {
+  higherTerm: ["higherTerm"],
+  noQuorum: ["checkQuorum"],
+  removed: ["membership", "checkQuorum"],
+  unknown: [],
+};
+
 const OF_FAILURE: Readonly<Record<ElectionFailure["kind"], readonly RuleName[]>> = {
   late: ["majority", "higherTerm"],
   lost: ["majority"],
@@ -120,9 +127,7 @@ export function rulesOf(outcome: Outcome): readonly RuleName[] {
     case "minority":
       return outcome.isPreVote ? ["majority", "preVote"] : ["majority", "higherTerm"];
     case "stepDown":
-      return outcome.why.kind === "unknown"
-        ? []
-        : [outcome.why.kind === "noQuorum" ? "checkQuorum" : "higherTerm"];
+      return OF_STEP_DOWN[outcome.why.kind];
     case "noCampaign":
       return outcome.why === "noVoter" || outcome.why === "changeNotApplied" ? ["membership"] : [];
     case "catchUp":
