@@ -49,6 +49,11 @@ export interface ClusterPlan extends PlannedSites {
   readonly addresses?: AddressPlan;
 }
 
+/** Whether no rule is off, and no student's code replaces one. */
+export function isCorrectRaft({ broken, learner }: Pick<ClusterPlan, "broken" | "learner">): boolean {
+  return broken === undefined && learner === undefined;
+}
+
 /** The timers that the members of a cluster are configured with. */
 export function timingOfPlan({ profile, limits }: Pick<ClusterPlan, "profile" | "limits">): Timing {
   const usual = TIMING[profile];

@@ -72,7 +72,8 @@ pageTest(
     const end = page.locator("[data-ended=onlyPresentLeaderHoldsOff]");
     await end.waitFor();
     await page.waitForSelector("[data-rule-outcome]");
-    await expect(end).toHaveText(/no progress/, { useInnerText: true });
+    await expect(end).toHaveText(/No election in the last 4 s/, { useInnerText: true });
+    await expect(page.locator("[data-parting]")).toHaveText(/The runs differ from 0\.576 s/);
   },
 );
 
@@ -86,6 +87,7 @@ pageTest(
     await page.locator("[data-rule=readAsksQuorum] a").click();
     await page.getByRole("heading", { name: galleryZh.rules.readAsksQuorum.title }).waitFor();
     await expect(page.locator("[data-rule]").first()).toBeHidden();
+    await expect(page.getByText(galleryZh.beside)).toHaveCount(0);
     await page.locator('[data-open] input[value="B"]').check();
     await page.locator("[data-act=run]").click();
     await page.waitForSelector("[data-rule-band]");
@@ -101,5 +103,37 @@ pageTest(
   async ({ page, url }) => {
     await page.goto(`${url}#/run?g=noSuchRule`);
     await page.getByText(galleryEn.unknown("noSuchRule")).waitFor();
+  },
+);
+
+pageTest(
+  "the runs are said to differ where only a response or a start does",
+  "blank",
+  async ({ page, url }) => {
+    for (const [key, seconds] of [["snapshotBeforeCut", "0.401"], ["readAsksQuorum", "0.424"]]) {
+      await page.goto(`${url}#/run?g=${key}`);
+      await page.waitForSelector(`[data-rule-band=${key}]`);
+      await expect(page.locator("[data-parting]")).toHaveText(runsEn.notParted);
+
+      await page.evaluate(() => flotilla.speed(1));
+
+      await page.waitForSelector(`[data-rule-outcome=${key}]`);
+      await expect(page.locator("[data-parting]")).toHaveText(runsEn.partedAt(seconds!));
+    }
+  },
+);
+
+pageTest(
+  "the recorded outcome is not told once the visitor has changed the run",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/run?g=randomTimeouts`);
+    await page.waitForSelector("[data-rule-band]");
+    await page.evaluate(() => flotilla.speed(20));
+    await page.locator("[data-ended=randomTimeouts]").waitFor();
+
+    await page.evaluate(() => flotilla.crash("infra1"));
+
+    await page.locator("[data-ended]").waitFor({ state: "detached" });
   },
 );

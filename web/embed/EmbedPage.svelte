@@ -2,6 +2,7 @@
 // The embedded view: the stage, its caption and the time bar. It fits a height of 320 px and a phone's width.
 // Where there is room, it adds the chapters, the log and the speed.
 import { memberNameOf } from "#core/cluster/frame/reading.ts";
+import { isCorrectRaft } from "#core/cluster/plan.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
 import { situationOf } from "#core/cluster/frame/situation.ts";
 import { innerHeight, innerWidth } from "svelte/reactivity/window";
@@ -111,103 +112,114 @@ $effect(() => {
 
 <svelte:window onkeydown={press} />
 
-<main
-  class={[
-    "columns clips on-panel",
-    {
-      alone: !subject?.hasCluster,
-      asked: session.questions.asked !== null,
-      listed: room.hasChapters && begun && !broken && !session.questions.asked,
-    },
-  ]}
-  data-embed={error === null ? (begun ? "begun" : "still") : "error"}>
-  <section class="words scrolls flex-column size-md align-top gap-8">
-    {#if error !== null}
-      <p class="warn" {@attach announced}>{error}</p>
-    {:else if session.questions.asked}
-      <!-- An answer about the future takes the place of the words, so that the ring stays in sight. -->
-      <Lazy
-        load={() => import("../watch/parts/what_if/AnswerCard.svelte")}
-        onclose={() => session.questions.close()}>
-        {#snippet children(AnswerCard)}<AnswerCard plain />{/snippet}
-      </Lazy>
-    {:else if broken}
-      <h1 class="violated violation-text size-lg">
-        {page.text.runs.invariants[broken.invariant] ?? broken.invariant}
-      </h1>
-      <p>
-        {page.text.runs.brokenAt(
-          broken.eventNumber,
-          page.text.list(broken.members.map((id) => memberNameOf(session.display.frame, id))),
-        )}
-        {#if session.display.frame.isUnverified}{page.text.reason(REASONS.unverifiedStart())}{/if}
-      </p>
-    {:else if !begun && subject}
-      <h1 class="size-lg">{subject.title}</h1>
-      <p>{subject.message}</p>
-      {#if subject.hasCluster}<button
-          type="button"
-          class="btn primary mt-4 no-shrink"
-          onclick={() => page.act(playSubject(session, subject))}>
-          <Icon name="play" size={14} />{subject.isAtEnd ? page.text.runs.fromStart : text.run}
-        </button>{/if}
-      {#if session.sharing.opened && !subject.isAtEnd}<button
-          type="button"
-          class="btn no-shrink"
-          onclick={() => page.act(session.player.playFromStart())}>
-          {page.text.runs.fromStart}
-        </button>{/if}
-    {:else}
-      <div class="state no-shrink">
-        <p class="caption phrases size-md" data-step={step ? "" : undefined}>
-          <RichText
-            rich={step ?? storm?.lines[0] ?? page.text.situation(situationOf(session.display.frame))} />
-        </p>
-      </div>
-      {#if room.hasChapters}<WhatHappened />{:else}<div class="second"><WhatHappened isBrief /></div>{/if}
-    {/if}
-  </section>
-  {#if error === null && subject?.hasCluster}
-    <div
-      class={["picture columns", { "side-by-side": log === "beside" }]}
-      style:--log-height="{log === null ? 0 : 88 + 36 * session.display.members.length}px">
-      <Stage form="embed" hasLog={log !== null} />
-      {#if log}<LogMatrix />{/if}
-    </div>
-    <Notice />
+<div class="embed flex-column">
+  {#if !isCorrectRaft(session.display.frame.plan)}
+    <Lazy load={() => import("../watch/parts/share/AlteredRaftBand.svelte")}>
+      {#snippet children(AlteredRaftBand)}<AlteredRaftBand />{/snippet}
+    </Lazy>
   {/if}
-  <footer class="columns middle gap-6 bottom-bar" aria-label={page.text.time.label}>
+  <main
+    class={[
+      "columns clips on-panel",
+      {
+        alone: !subject?.hasCluster,
+        asked: session.questions.asked !== null,
+        listed: room.hasChapters && begun && !broken && !session.questions.asked,
+      },
+    ]}
+    data-embed={error === null ? (begun ? "begun" : "still") : "error"}>
+    <section class="words scrolls flex-column size-md align-top gap-8">
+      {#if error !== null}
+        <p class="warn" {@attach announced}>{error}</p>
+      {:else if session.questions.asked}
+        <!-- An answer about the future takes the place of the words, so that the ring stays in sight. -->
+        <Lazy
+          load={() => import("../watch/parts/what_if/AnswerCard.svelte")}
+          onclose={() => session.questions.close()}>
+          {#snippet children(AnswerCard)}<AnswerCard plain />{/snippet}
+        </Lazy>
+      {:else if broken}
+        <h1 class="violated violation-text size-lg">
+          {page.text.runs.invariants[broken.invariant] ?? broken.invariant}
+        </h1>
+        <p>
+          {page.text.runs.brokenAt(
+            broken.eventNumber,
+            page.text.list(broken.members.map((id) => memberNameOf(session.display.frame, id))),
+          )}
+          {#if session.display.frame.isUnverified}{page.text.reason(REASONS.unverifiedStart())}{/if}
+        </p>
+      {:else if !begun && subject}
+        <h1 class="size-lg">{subject.title}</h1>
+        <p>{subject.message}</p>
+        {#if subject.hasCluster}<button
+            type="button"
+            class="btn primary mt-4 no-shrink"
+            onclick={() => page.act(playSubject(session, subject))}>
+            <Icon name="play" size={14} />{subject.isAtEnd ? page.text.runs.fromStart : text.run}
+          </button>{/if}
+        {#if session.sharing.opened && !subject.isAtEnd}<button
+            type="button"
+            class="btn no-shrink"
+            onclick={() => page.act(session.player.playFromStart())}>
+            {page.text.runs.fromStart}
+          </button>{/if}
+      {:else}
+        <div class="state no-shrink">
+          <p class="caption phrases size-md" data-step={step ? "" : undefined}>
+            <RichText
+              rich={step ?? storm?.lines[0] ?? page.text.situation(situationOf(session.display.frame))} />
+          </p>
+        </div>
+        {#if room.hasChapters}<WhatHappened />{:else}<div class="second"><WhatHappened isBrief /></div>{/if}
+      {/if}
+    </section>
     {#if error === null && subject?.hasCluster}
-      <Transport />
-      <div class="time columns middle gap-6">
-        {#if room.hasSpeed}<SpeedControl />{/if}<EventTrack />
+      <div
+        class={["picture columns", { "side-by-side": log === "beside" }]}
+        style:--log-height="{log === null ? 0 : 88 + 36 * session.display.members.length}px">
+        <Stage form="embed" hasLog={log !== null} />
+        {#if log}<LogMatrix />{/if}
       </div>
-    {:else}<span class="grow"></span>{/if}
-    {#if session.display.frame.cuts.length > 0}
-      <IconButton
-        icon="heal"
-        label={page.text.stage.heal}
-        title={page.text.stage.healTitle}
-        onclick={() => page.act(session.operator.act({ kind: "heal" }))} />
+      <Notice />
     {/if}
-    <a
-      class="open hstack gap-6"
-      href={siteAddress(new URL(location.href))}
-      target="_blank"
-      rel="noopener"
-      aria-label={text.open}
-      title={text.open}>
-      <span>{text.open}</span><Icon name="out" />
-    </a>
-  </footer>
-</main>
+    <footer class="columns middle gap-6 bottom-bar" aria-label={page.text.time.label}>
+      {#if error === null && subject?.hasCluster}
+        <Transport />
+        <div class="time columns middle gap-6">
+          {#if room.hasSpeed}<SpeedControl />{/if}<EventTrack />
+        </div>
+      {:else}<span class="grow"></span>{/if}
+      {#if session.display.frame.cuts.length > 0}
+        <IconButton
+          icon="heal"
+          label={page.text.stage.heal}
+          title={page.text.stage.healTitle}
+          onclick={() => page.act(session.operator.act({ kind: "heal" }))} />
+      {/if}
+      <a
+        class="open hstack gap-6"
+        href={siteAddress(new URL(location.href))}
+        target="_blank"
+        rel="noopener"
+        aria-label={text.open}
+        title={text.open}>
+        <span>{text.open}</span><Icon name="out" />
+      </a>
+    </footer>
+  </main>
+</div>
 <ActionMenu />
 <Narration />
 
 <style>
-main {
-  grid-template: minmax(0, 1fr) 60px / clamp(180px, 34%, 250px) minmax(0, 1fr);
+.embed {
   height: 100dvh;
+}
+main {
+  flex: 1;
+  grid-template: minmax(0, 1fr) 60px / clamp(180px, 34%, 250px) minmax(0, 1fr);
+  min-height: 0;
 }
 .alone {
   grid-template-columns: minmax(0, 1fr) 0;

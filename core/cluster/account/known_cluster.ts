@@ -8,7 +8,7 @@ import type { ClusterAction } from "../actions/actions.ts";
 import { nameAt } from "../identity.ts";
 import { type ClusterPlan, timingOfPlan } from "../plan.ts";
 import { counts, type Obstacle, type Overtaking, type Part, type Tally } from "./lines.ts";
-import { isOpen } from "../facts/cluster_facts.ts";
+import { isOpen, plannedFacts } from "../facts/cluster_facts.ts";
 import { FoldedCluster, type Origin } from "./folded_cluster.ts";
 
 export class KnownCluster extends FoldedCluster {
@@ -91,7 +91,7 @@ export class KnownCluster extends FoldedCluster {
 
   /** The voters that can exchange messages with a member. */
   contactsOf(member: MemberId, config: ConfState): Tally {
-    return tallyOf(config, (voter) => {
+    return this.tally(config, (voter) => {
       const obstacle = this.roundTripObstacle(member, voter);
       if (obstacle !== null && obstacle !== "lossy") return { kind: obstacle };
       return { kind: voter === member ? "itself" : "reachable" };
@@ -103,7 +103,7 @@ export class KnownCluster extends FoldedCluster {
     leader: MemberId,
     { by, config }: { readonly by: readonly MemberId[]; readonly config: ConfState },
   ): Tally {
-    return tallyOf(config, (voter) => ({
+    return this.tally(config, (voter) => ({
       kind: voter === leader
         ? "itself"
         : by.includes(voter)
@@ -111,10 +111,14 @@ export class KnownCluster extends FoldedCluster {
         : this.roundTripObstacle(leader, voter) ?? "unanswered",
     }));
   }
-}
 
-export function tallyOf({ voters, votersOutgoing }: ConfState, partOf: (voter: MemberId) => Part): Tally {
-  const parts = [...new Set([...voters, ...votersOutgoing])].map((member) => ({ member, ...partOf(member) }));
-  const needed = votersOutgoing.length > 0 ? null : majorityOf(voters.length);
-  return { parts, count: parts.filter(counts).length, needed };
+  tally({ voters, votersOutgoing }: ConfState, partOf: (voter: MemberId) => Part): Tally {
+    const parts = [...new Set([...voters, ...votersOutgoing])].map((member) => ({
+      member,
+      ...partOf(member),
+    }));
+    const { quorumOf = majorityOf } = plannedFacts(this.plan);
+    const needed = votersOutgoing.length > 0 ? null : quorumOf(voters.length);
+    return { parts, count: parts.filter(counts).length, needed };
+  }
 }

@@ -10,6 +10,7 @@
 
 import type { LogIndex, MemberId, Term } from "../../base/ids.ts";
 import { quorumVotes, type Voters } from "../../member/raft/quorum.ts";
+import { brokenRuleOf } from "../broken_rules.ts";
 import { isCut, type LinkCut, type LinkFault } from "../network/links.ts";
 import type { ClusterTiming } from "../timing.ts";
 import { type ClusterPlan, TIMING } from "../plan.ts";
@@ -28,6 +29,8 @@ export interface ClusterFacts {
   readonly isTextbook?: boolean;
   /** The paper's rules: a leader keeps leading until it commits the configuration that removes it. */
   readonly leadsWithoutVote?: boolean;
+  /** How many voters make a quorum. Default: a majority. */
+  readonly quorumOf?: ((voterCount: number) => number) | undefined;
 }
 
 export interface MemberFacts {
@@ -48,11 +51,12 @@ export interface MemberFacts {
 }
 
 /** The facts that a cluster's plan fixes. */
-export function plannedFacts({ profile, rules, literal }: ClusterPlan): Partial<ClusterFacts> {
+export function plannedFacts({ profile, rules, literal, broken }: ClusterPlan): Partial<ClusterFacts> {
   return {
     tickMs: TIMING[profile].tickMs,
     isTextbook: rules !== "etcd",
     leadsWithoutVote: literal !== undefined,
+    ...(broken && { quorumOf: brokenRuleOf(broken)!.without.quorumOf }),
   };
 }
 
@@ -62,8 +66,12 @@ export function votersIn({ voters, votersOutgoing }: Voters): readonly MemberId[
 }
 
 /** Whether these members have a majority of the voters and, under joint consensus, of the old voters too. */
-export function hasMajorities(config: Voters, members: readonly MemberId[]): boolean {
-  return quorumVotes(config, new Map(members.map((id) => [id, true]))) === "won";
+export function hasMajorities(
+  config: Voters,
+  members: readonly MemberId[],
+  quorumOf?: ClusterFacts["quorumOf"],
+): boolean {
+  return quorumVotes(config, new Map(members.map((id) => [id, true])), quorumOf) === "won";
 }
 
 /** Whether a message can pass. A link that loses everything is as good as cut. */
@@ -94,7 +102,7 @@ export function contactsOf(facts: ClusterFacts, id: MemberId): readonly MemberFa
 /** Whether these members are a quorum for this one. */
 export function isQuorumFor(facts: ClusterFacts, own: MemberFacts, members: readonly MemberFacts[]): boolean {
   const config = own.config ?? facts.config;
-  return config === undefined || hasMajorities(config, members.map(({ id }) => id));
+  return config === undefined || hasMajorities(config, members.map(({ id }) => id), facts.quorumOf);
 }
 
 /** Whether this member runs, and exchanges messages with a quorum. */

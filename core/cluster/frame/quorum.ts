@@ -93,7 +93,8 @@ export function quorumIn(frame: ClusterFrame): Quorum {
 function computeQuorum(frame: ClusterFrame): Quorum {
   const facts = factsOf(frame);
   const [voters, lists] = [votersIn(facts.config), listsOf(facts)];
-  const needed = voters.length - Math.min(...lists.map(({ length }) => length - majorityOf(length)));
+  const { quorumOf = majorityOf } = facts;
+  const needed = voters.length - Math.min(...lists.map(({ length }) => length - quorumOf(length)));
   const running = facts.members.filter(({ isUp }) => isUp);
   const up = running.filter(({ id }) => voters.includes(id));
   const best = bestLeaderIn(facts);

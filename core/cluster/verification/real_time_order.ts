@@ -8,11 +8,11 @@ import type { MemberId, Revision } from "../../base/ids.ts";
 import type { ClientRequest, ClientResponse } from "../../member/io.ts";
 import type { SimObserver } from "../sim/simulator.ts";
 import { Violation } from "../violation.ts";
+import { VIOLATION_REASONS } from "./reasons.ts";
 
 /** A request without a response yet, and the newest revision in any response before it. */
 interface OpenRequest {
   readonly member: MemberId;
-  readonly what: string;
   readonly newest: Revision;
 }
 
@@ -35,7 +35,7 @@ export class RealTimeOrder implements SimObserver {
 
   onRequest(requestId: number, member: MemberId, request: ClientRequest): void {
     if (!isOrdered(request)) return;
-    this.#state.asked.set(requestId, { member, what: request.kind, newest: this.#state.newest });
+    this.#state.asked.set(requestId, { member, newest: this.#state.newest });
   }
 
   onResponse(requestId: number, response: ClientResponse): void {
@@ -50,8 +50,7 @@ export class RealTimeOrder implements SimObserver {
       this.#broken ??= new Violation(
         "linearizable",
         [asked.member],
-        `${asked.member} answers request ${requestId} (${asked.what}) with revision ${revision}, ` +
-          `although ${asked.newest} had been told before it was asked`,
+        VIOLATION_REASONS.staleResponse(asked.member, revision, asked.newest),
       );
     }
     this.#state.newest = Math.max(this.#state.newest, revision);

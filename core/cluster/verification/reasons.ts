@@ -4,7 +4,7 @@ import { reasonsOf } from "../../base/reason.ts";
 
 const ENGLISH = {
   leadsToo: (member: string, term: number, other: string) =>
-    `${member} and ${other} are both leaders in term ${term}`,
+    `${member} became the leader of term ${term}, which already had a leader: ${other}`,
   sendsAsLeaderToo: (member: string, term: number, other: string) =>
     `${member} acts as the leader of term ${term}, whose leader is ${other}`,
   leadsWithout: (member: string, term: number, index: number, entryTerm: number) =>
@@ -29,6 +29,8 @@ const ENGLISH = {
     `${member} voted for ${vote} in term ${term}, but its vote is now ${now}`,
   entryForgotten: (member: string, index: number, term: number) =>
     `${member} acknowledged entry ${index} (term ${term}), but restarted without it`,
+  staleResponse: (member: string, revision: number, newest: number) =>
+    `${member} responded with revision ${revision}, but a client had already received revision ${newest} before the request was sent`,
   keysDiffer: (member: string, index: number, hash: string, other: string) =>
     `${member}'s keys at index ${index} hash to ${hash}, but another member's hash to ${other}`,
 };

@@ -3,7 +3,8 @@
 import type { ViolationPhrases } from "./reasons.ts";
 
 export const BREACHES_ZH: ViolationPhrases = {
-  leadsToo: (member, term, other) => `任期 ${term} 有两个领导者：${other} 和 ${member}。`,
+  leadsToo: (member, term, other) =>
+    `${member} 当选任期 ${term} 的领导者，而这个任期已经有过领导者：${other}。`,
   sendsAsLeaderToo: (member, term, other) => `任期 ${term} 有两个领导者：${other} 和 ${member}。`,
   leadsWithout: (member, term, index, entryTerm) =>
     `${member} 当选任期 ${term} 的领导者，但缺少任期 ${entryTerm} 已提交的第 ${index} 条。`,
@@ -22,6 +23,8 @@ export const BREACHES_ZH: ViolationPhrases = {
   voteForgotten: (member, vote, term, now) =>
     `${member} 在任期 ${term} 投给了 ${vote}，重启后的记录却是 ${now}。`,
   entryForgotten: (member, index, term) => `${member} 确认过任期 ${term} 的第 ${index} 条，重启后却没有它。`,
+  staleResponse: (member, revision, newest) =>
+    `${member} 响应的修订版本是 ${revision}，而在请求发出之前，已有客户端收到了修订版本 ${newest}。`,
   keysDiffer: (member, index, hash, other) =>
     `应用到第 ${index} 条时，${member} 的键值与其他成员不同（哈希 ${hash} 和 ${other}）。`,
 };

@@ -15,6 +15,7 @@ import { give } from "../../snapshot/page_steps.ts";
 import { sampleSnapshot } from "../../snapshot/sample_snapshot.ts";
 import { browserTest } from "../../support/browser.ts";
 import { alertWith } from "../../support/page_parts.ts";
+import { expect } from "../../support/shown.ts";
 import { violationsOf } from "../../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -49,8 +50,14 @@ browserTest("the pages break no rule of axe", "blank", async ({ page, url }) => 
   await page.goto(`${url}#/gallery`);
   await page.getByRole("heading", { name: galleryEn.title }).waitFor();
   await checkAxe(page);
+  await page.locator("[data-rule=moreThanHalf] a").focus();
+  await page.keyboard.press("Enter");
+  await expect(page.locator("[data-open=moreThanHalf] h2")).toBeFocused();
+  await page.keyboard.press("Tab");
+  await expect(page.locator('[data-open] input[value="A"]')).toBeFocused();
   await page.locator("[data-rule=oneVotePerTerm] a").click();
   await page.waitForSelector("[data-open=oneVotePerTerm]");
+  await expect(page.locator("[data-rule=oneVotePerTerm] a")).toBeFocused();
   await runToViolation(page, "A");
   await page.locator("[data-parting]").waitFor();
   await checkAxe(page);
@@ -86,6 +93,13 @@ browserTest(
     await checkAxe(page);
     await runToViolation(page, "B");
     await checkAxe(page);
+
+    // One of the two leaders is at the bottom of the stage.
+    await open("gallery/moreThanHalf");
+    await runToViolation(page, "A");
+    const stage = (await page.locator(".phone > .stage").boundingBox())!;
+    const sheet = (await page.locator("[data-violation]").boundingBox())!;
+    assert(sheet.y >= stage.y + stage.height - 1, "the violation's sheet covers no member");
   },
 );
 

@@ -1,5 +1,6 @@
 // The texts of the famous moments in English, loaded on demand. `zh.ts` has the same shape. Moments
-// have the same names as in core/cluster/timeline/classic_scenarios.
+// have the same names as in core/cluster/timeline/classic_scenarios. tests/classic_scenarios/moment_claims.ts checks
+// each text against its run.
 
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 
@@ -56,7 +57,7 @@ export const momentsEn = {
     "clean-cut-of-four": {
       title: "Four members, split in half",
       sentence:
-        "The partition leaves two members on each side. Neither half has three, so there is no leader and nothing can be written.",
+        "The partition leaves two members on each side. Neither half has three, so there is no leader and nothing can be committed.",
       watch: "The fourth member adds no fault tolerance. Heal the partition and see the election.",
     },
     "chained-partition": {
@@ -86,13 +87,15 @@ export const momentsEn = {
     "an-entry-given-up": {
       title: "An overwritten entry",
       sentence: "x=2 is only on the old leader's disk. The new leader's entries are replacing it.",
-      watch: "Open infra1's disk: the old record is still there. A later record marks it as replaced.",
+      watch:
+        "Let it run, and open infra1's disk: the old record is still there. A later record marks it as replaced.",
     },
     "figure-7": {
       title: "Figure 7 of the Raft paper",
-      sentence: "Seven logs, with the same terms as in the paper, just before the top member becomes leader.",
+      sentence:
+        "The paper's seven logs, with each term one higher, just before the top member becomes leader.",
       watch:
-        "Terms are one higher here, since the cluster's first entries have term 1. Step forward: the leader finds where each log matches its own, and replaces the rest.",
+        "Term 1 belongs to the cluster's first entries. Step forward: the leader finds where each log matches its own, and replaces the rest.",
     },
     "figure-8": {
       title: "Figure 8: a majority had it, and it is lost",
@@ -122,19 +125,20 @@ export const momentsEn = {
     "torn-write": {
       title: "A torn write",
       sentence: "infra3 lost power during a write. It restarted, found the torn tail and truncated it.",
-      watch: "The torn entry was never acknowledged, so nothing is lost: the leader sends it again.",
+      watch: "infra3 had not acknowledged the torn entry, so nothing is lost: the leader sends it again.",
     },
     "disk-rot": {
       title: "A flipped bit",
       sentence:
         "One bit of infra3's log flipped while it was off. It refuses to start: this is not a torn tail.",
-      watch: "The other two continue. infra3's card shows how to bring it back.",
+      watch: "The other two continue. To bring infra3 back, remove it and add it again with an empty disk.",
     },
     "removed-leader": {
       title: "The leader removes itself",
       sentence:
-        "infra1's own removal is committed. It is still the leader for a moment, and does not count itself.",
-      watch: "infra1 stops, and infra2 becomes leader. The quorum is now two of two.",
+        "infra1's own removal is committed. It still considers itself the leader, but is no longer a voter.",
+      watch:
+        "Let it run: infra2 becomes leader. Then infra1 steps down, and shuts down. The quorum is now two of two.",
     },
     "half-switch": {
       title: "A one-way partition",

@@ -39,12 +39,12 @@ export const momentsZh: MomentsStrings = {
     },
     "clean-cut-of-four": {
       title: "四个成员对半切开",
-      sentence: "四个成员切成二比二：哪一半都凑不齐三个，没有领导者，什么也写不进去。",
+      sentence: "四个成员切成二比二：哪一半都凑不齐三个，没有领导者，什么也无法提交。",
       watch: "第四个成员没有增加容错。恢复网络，看选举的结果。",
     },
     "chained-partition": {
       title: "五个成员排成一条链",
-      sentence: "每个成员只连通相邻成员。只有中间的 infra3 能得到多数成员的响应，两端无法当选。",
+      sentence: "每个成员只连通相邻成员。中间的 infra3 能得到多数成员的响应，两端无法当选。",
       watch: "两端的选举计时器一次次到期。有预投票，任期不会增加。",
     },
     "pre-vote-saves-a-term": {
@@ -65,13 +65,12 @@ export const momentsZh: MomentsStrings = {
     "an-entry-given-up": {
       title: "被放弃的日志条目",
       sentence: "x=2 只在旧领导者的磁盘上，正被新领导者的条目取代。",
-      watch: "打开 infra1 的磁盘：旧记录还在，后面的记录把它标记为已取代。",
+      watch: "让它继续运行，再打开 infra1 的磁盘：旧记录还在，后面的记录把它标记为已取代。",
     },
     "figure-7": {
       title: "Raft 论文图 7",
-      sentence: "七份日志，任期与论文相同，停在最上面的成员当选之前。",
-      watch:
-        "这里的任期都大 1，因为集群自己的头几条占了任期 1。继续往下走：领导者找到每份日志与自己相同的位置，再替换其余部分。",
+      sentence: "论文里的七份日志，每个任期都大 1，停在最上面的成员当选之前。",
+      watch: "任期 1 属于集群自己的头几条。继续往下走：领导者找到每份日志与自己相同的位置，再替换其余部分。",
     },
     "figure-8": {
       title: "图 8：多数都有，仍然丢了",
@@ -97,17 +96,17 @@ export const momentsZh: MomentsStrings = {
     "torn-write": {
       title: "写到一半断了电",
       sentence: "infra3 在写入时断电。它重启后发现末尾的写入不完整（torn write），并把它截掉。",
-      watch: "不完整的条目从未得到确认，所以没有数据丢失：领导者会再发一次。",
+      watch: "infra3 还没有确认这个不完整的条目，所以没有数据丢失：领导者会再发一次。",
     },
     "disk-rot": {
       title: "翻转的一个比特",
       sentence: "infra3 关机期间，日志里有一个比特翻转。它拒绝启动：这不是写入不完整。",
-      watch: "另外两个照常工作。怎样恢复 infra3，写在它的卡片上。",
+      watch: "另外两个照常工作。要恢复 infra3，先移除它，再用空磁盘重新添加。",
     },
     "removed-leader": {
       title: "领导者移除自己",
-      sentence: "infra1 自己的移除已经提交。它还会当片刻领导者，计数时不算自己。",
-      watch: "infra1 停止，infra2 成为领导者。现在有 2 个成员，法定人数为 2。",
+      sentence: "infra1 自己的移除已经提交。它仍自认为是领导者，但已不是投票成员。",
+      watch: "让它继续运行：infra2 成为领导者，随后 infra1 退位并停止。现在有 2 个成员，法定人数为 2。",
     },
     "half-switch": {
       title: "坏了一半的交换机",
@@ -146,7 +145,7 @@ export const momentsZh: MomentsStrings = {
     },
     "joint-consensus": {
       title: "联合共识",
-      sentence: "写着两份列表的条目，旧列表的成员都有，新列表里只有一个有。它还没有提交。",
+      sentence: "联合配置的条目，旧列表的成员都有，新列表里只有一个有。它还没有提交。",
       watch: "让它继续运行：网络恢复，条目提交。这之后 infra1 才写入只有新列表的条目，等它提交后退位。",
     },
     "empty-entry-commits": {

@@ -5,7 +5,12 @@ export const addressForm = () => ({ partCountMax: 1 });
 <script lang="ts">
 // The broken-Raft gallery: every rule by group, and the one that is open. `#/gallery/oneVotePerTerm` opens
 // that one.
-import { BROKEN_RULES, type BrokenRuleGroup, brokenRuleOf } from "#core/cluster/broken_rules.ts";
+import {
+  BROKEN_RULES,
+  type BrokenRule,
+  type BrokenRuleGroup,
+  brokenRuleOf,
+} from "#core/cluster/broken_rules.ts";
 import { galleryRecord } from "#core/cluster/timeline/gallery/mod.ts";
 import { hashOf, PAGE_NAMES } from "#web/addresses/place.ts";
 import { galleryEn, type GalleryStrings } from "./en.ts";
@@ -14,6 +19,8 @@ import TopBarContent from "#web/shell/TopBarContent.svelte";
 import { visitorsGuesses } from "./guesses.svelte.ts";
 import RuleOpen from "./RuleOpen.svelte";
 import RuleRow from "./RuleRow.svelte";
+import { moveFocus } from "#web/kit/focus_keeper.ts";
+import { usesKeys } from "#web/kit/input_mode.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
@@ -28,6 +35,15 @@ const record = $derived(galleryRecord(shown.key));
 const groups = [...new Set(BROKEN_RULES.map(({ group }) => group))];
 const ofGroup = (group: BrokenRuleGroup) => BROKEN_RULES.filter((one) => one.group === group);
 const keys = BROKEN_RULES.map(({ key }) => key);
+
+/** The open rule comes after the whole list, so a visitor who chooses one by keys is taken there. */
+let chosenByKeys: BrokenRule | null = $state.raw(null);
+let aside: HTMLElement;
+$effect(() => {
+  if (chosenByKeys === null || chosenByKeys !== rule) return;
+  chosenByKeys = null;
+  moveFocus(aside.querySelector("h2")!);
+});
 </script>
 
 <div class="page-layout">
@@ -60,12 +76,13 @@ const keys = BROKEN_RULES.map(({ key }) => key);
                   record={galleryRecord(one.key)}
                   seen={guesses.of(one.key)?.seen ?? false}
                   open={one === shown}
+                  onchoose={() => (chosenByKeys = usesKeys() ? one : null)}
                   {text} />{/each}
             </ul>
           </section>
         {/each}
       </div>
-      <div class="aside">
+      <div class="aside" bind:this={aside}>
         <a class="back touch-target" href={hashOf("gallery")}>{text.back}</a>
         {#if record}<RuleOpen rule={shown} {record} {text} />{/if}
       </div>

@@ -8,6 +8,7 @@ import { type Still, stillOf } from "#core/cluster/timeline/classic_scenarios/mo
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import MomentStill from "../../kit/MomentStill.svelte";
 import { hashOf } from "#web/addresses/place.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import type { GalleryStrings } from "./en.ts";
 import { visitorsGuesses } from "./guesses.svelte.ts";
 import RuleCode from "./RuleCode.svelte";
@@ -23,6 +24,7 @@ let { rule, record, text }: Props = $props();
 /** The still shows the cluster this long before the end of the run. */
 const BEFORE_MS = 40;
 
+const page = getPage();
 const words = $derived(text.rules[rule.key]);
 const facts = $derived(RULE_FACTS[rule.key]);
 const guesses = visitorsGuesses();
@@ -59,7 +61,7 @@ function run(): void {
     <span>{text.members((record.run as { plan: { size: number } }).plan.size)}</span>
     <span>{text.cutDown(record.foundEvents, record.events)}</span>
   </p>
-  <h2 class="balanced" id="rule-title">{words.title}</h2>
+  <h2 class="balanced" id="rule-title" tabindex="-1">{words.title}</h2>
   <figure class="mt-2">
     {#if still}<MomentStill {still} label={text.before} />{/if}
     <figcaption class="size-xs muted mt-4">{text.before}</figcaption>
@@ -90,7 +92,11 @@ function run(): void {
     <button type="button" class="btn primary" data-act="run" disabled={chosen === null} onclick={run}>
       {guess === null ? text.run : text.runAgain}
     </button>
-    <span class="small-label size-sm sub">{chosen === null ? text.chooseFirst : text.beside}</span>
+    <span class="small-label size-sm sub">
+      {#if chosen === null}{text.chooseFirst}{/if}
+      <!-- A phone has room for one cluster. -->
+      {#if !page.phone}{text.beside}{/if}
+    </span>
   </p>
 </section>
 

@@ -14,8 +14,9 @@ interface Props {
   readonly seen: boolean;
   readonly open: boolean;
   readonly text: GalleryStrings;
+  readonly onchoose: () => void;
 }
-let { rule, record, seen, open, text }: Props = $props();
+let { rule, record, seen, open, text, onchoose }: Props = $props();
 const words = $derived(text.rules[rule.key]);
 const seed = $derived(
   ((record?.run as { plan: { seed: number } } | undefined)?.plan.seed ?? 0).toString(16).padStart(4, "0"),
@@ -29,6 +30,7 @@ const seed = $derived(
     <a
       class="cover-link"
       href={hashOf("gallery", undefined, [rule.key])}
+      onclick={onchoose}
       aria-current={open ? "true" : undefined}>
       {words.title}
     </a>

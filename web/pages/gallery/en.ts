@@ -1,6 +1,7 @@
 // The texts of the broken-Raft gallery in English, loaded on demand. `zh.ts` has the same shape. Rules
-// have the same names as in core/cluster/broken_rules.ts.
+// have the same names as in core/cluster/broken_rules.ts. tests/gallery/rule_claims.ts checks each text against its run.
 
+import { ALTERED_RAFT_EN } from "#core/cluster/sentences/altered_raft_en.ts";
 import type { BrokenRuleGroup, BrokenRuleKey } from "#core/cluster/broken_rules.ts";
 
 export interface RuleWords {
@@ -15,12 +16,16 @@ export interface RuleWords {
   readonly options: readonly [string, string, string];
   /** What the run has shown, for the time after it was watched. */
   readonly outcome: string;
+  /** The heading at the end of a run that violates no invariant. */
+  readonly ending?: string;
 }
+
+const { titles } = ALTERED_RAFT_EN;
 
 export const galleryEn = {
   title: "Raft bug gallery",
   lede:
-    "We removed sixteen safety rules and three liveness rules from Raft, one at a time. A fuzzer injected faults until an invariant was violated, then minimised the failing run.",
+    "We removed sixteen safety rules and three liveness rules from Raft, one at a time. For each safety rule, a fuzzer injected faults until an invariant was violated, then minimised the failing run. The liveness runs are scripted.",
   write: "Write a rule yourself",
   seen: "seen",
   notKept: (why: string) => `Your guesses cannot be saved: ${why}. Everything else works.`,
@@ -29,13 +34,15 @@ export const galleryEn = {
   rule: (number: number, all: number) => `Rule ${number} of ${all}`,
   members: (count: number) => `${count} members`,
   cutDown: (from: number, to: number) =>
-    from > to
+    from === 0
+      ? "a scripted run"
+      : from > to
       ? `found by fault injection, reduced from ${from.toLocaleString("en")} events to ${to}`
       : "found by fault injection",
-  before: "Shortly before it breaks",
+  before: "Shortly before the run ends",
   run: "Run it without the rule",
   runAgain: "Run it again",
-  chooseFirst: "Choose an answer first. Correct Raft runs alongside, with the same seed.",
+  chooseFirst: "Choose an answer first.",
   beside: "Correct Raft runs alongside, with the same seed.",
   verdict: (said: string, right: string, isRight: boolean) =>
     isRight ? `You said ${said}. Correct.` : `You said ${said}. The answer is ${right}.`,
@@ -58,7 +65,7 @@ export const galleryEn = {
   progressNote: "Without these rules, data stays correct, but progress may stop.",
   rules: {
     oneVotePerTerm: {
-      title: "A member votes once per term",
+      title: titles.oneVotePerTerm,
       otherwise: "or two members win the same term",
       why:
         "Any two majorities share a member. That member votes once in a term, so only one candidate can have a majority.",
@@ -67,7 +74,7 @@ export const galleryEn = {
       outcome: "Each counted its own vote and the third member's: two leaders in one term.",
     },
     voteOnDiskFirst: {
-      title: "A vote is on disk before it is sent",
+      title: titles.voteOnDiskFirst,
       otherwise: "or a restarted member votes again",
       why:
         "After a power cut, a member has only what its disk stores. If its vote was sent but not stored, it can vote again.",
@@ -81,7 +88,7 @@ export const galleryEn = {
       outcome: "Only a member's own disk stores its vote. This vote was lost, so the member voted twice.",
     },
     candidateNotBehind: {
-      title: "A candidate must not be behind",
+      title: titles.candidateNotBehind,
       otherwise: "or a leader lacks committed entries",
       why:
         "A majority stores each committed entry. A leader needs votes from a majority. The two share a member, and it rejects a candidate that lacks the entry.",
@@ -89,21 +96,23 @@ export const galleryEn = {
       options: [
         "It wins, and first fetches the missing entries",
         "It cannot get a majority",
-        "It wins without entries that were acknowledged to clients",
+        "It wins without entries that were committed",
       ],
-      outcome: "A leader never fetches entries. The missing ones are lost.",
+      outcome:
+        "infra2 won without the committed entries 4 to 7. A leader never fetches entries: it overwrites them.",
     },
     lastTermBeforeLength: {
-      title: "Compare last terms before log lengths",
-      otherwise: "or a long old log beats a short new one",
+      title: titles.lastTermBeforeLength,
+      otherwise: "or an outdated log wins",
       why:
         "Entries that were never committed can make a log long. The term of the last entry shows which log is more up-to-date.",
-      ask: "One log is longer and ends in term 2, another is shorter and ends in term 3. Which should win?",
-      options: ["The one that ends in term 3", "The longer one", "Either: the vote will decide"],
-      outcome: "Only lengths were compared. The long old log won, and lacked entries committed in term 3.",
+      ask: "Two logs have 9 entries each. One ends in term 2, the other in term 3. Which should win?",
+      options: ["The one that ends in term 3", "The one that ends in term 2", "Either: the vote will decide"],
+      outcome:
+        "Only lengths were compared, and they were equal. The log that ends in term 2 won, without the entry committed in term 3.",
     },
     oneVotePerMember: {
-      title: "One vote per member, not per message",
+      title: titles.oneVotePerMember,
       otherwise: "or a repeated vote elects a leader",
       why: "Networks deliver some messages twice. A majority is counted in members, never in responses.",
       ask: "The network delivers one vote twice, and each copy counts. What can follow?",
@@ -115,7 +124,7 @@ export const galleryEn = {
       outcome: "The second copy was counted as another member's vote.",
     },
     moreThanHalf: {
-      title: "More than half, never half",
+      title: titles.moreThanHalf,
       otherwise: "or both sides of a partition decide",
       why: "Two groups of more than half always overlap. Two halves need not.",
       ask: "Four members are partitioned two and two, and two votes are now enough. What happens?",
@@ -127,12 +136,12 @@ export const galleryEn = {
       outcome: "Two leaders in one term, one on each side of the partition.",
     },
     higherTermEndsLeadership: {
-      title: "A leader steps down at a higher term",
+      title: titles.higherTermEndsLeadership,
       otherwise: "or an old leader stays alongside the new one",
       why:
         "An isolated leader receives no sign that it was replaced. It steps down at the first message with a higher term.",
       ask:
-        "A leader was isolated and replaced. It returns, receives the higher term, and does not step down. What happens?",
+        "A leader was isolated. It returns, receives a higher term from a candidate, and does not step down. What happens?",
       options: [
         "The followers ignore it and nothing happens",
         "Two leaders share a term",
@@ -141,11 +150,12 @@ export const galleryEn = {
       outcome: "It adopted the new term and stayed leader, alongside the elected leader.",
     },
     stepDownKeepsVote: {
-      title: "A step-down in the same term keeps the vote",
+      title: titles.stepDownKeepsVote,
       otherwise: "or the member votes again",
       why:
-        "A candidate votes for itself. If it steps down within its term, that vote still counts. The member must not vote again in this term.",
-      ask: "A candidate steps down within its term and deletes its vote. Is that harmful?",
+        "A vote counts for its whole term, whatever role the member takes afterwards. The member must not vote again in this term.",
+      ask:
+        "A member has voted. It loses a pre-vote, steps down within the same term, and deletes its vote. Is that harmful?",
       options: [
         "No, it lost anyway",
         "Only if it crashes as well",
@@ -154,7 +164,7 @@ export const galleryEn = {
       outcome: "The vote was deleted within its term, so the member voted twice.",
     },
     appendNamesPrevious: {
-      title: "An append must match the previous entry",
+      title: titles.appendNamesPrevious,
       otherwise: "or logs agree on one entry and differ before it",
       why:
         "A follower appends entries only after one that both logs share. By induction, all earlier entries match too.",
@@ -168,62 +178,64 @@ export const galleryEn = {
       outcome: "One entry in common, different entries before it: logs no longer match.",
     },
     cutOnlyWhereTermsDiffer: {
-      title: "Truncate only at a conflicting entry",
+      title: titles.cutOnlyWhereTermsDiffer,
       otherwise: "or a late append erases newer entries",
       why:
         "Messages can arrive out of order. A late append has no information about newer entries, so entries that match stay.",
-      ask: "A late copy of an old append arrives, and all entries after it are truncated. What may be lost?",
+      ask: "An old append arrives late, and all entries after it are truncated. What may be lost?",
       options: [
         "Entries that were acknowledged, and counted",
         "Nothing: the leader sends them again",
         "Only entries that are not committed",
       ],
-      outcome: "Between the truncation and the repair, the leader counted entries that were already deleted.",
+      outcome:
+        "infra2 had acknowledged entry 8, and the leader had committed it. Then a late append made infra2 delete it.",
     },
     countOnlyOwnTerm: {
-      title: "Count replicas only for the current term",
+      title: titles.countOnlyOwnTerm,
       otherwise: "or a counted entry is overwritten",
       why:
         "An entry from an earlier term can be on a majority of disks and still be replaced. It is safe once a later entry of the leader's own term is committed. This is Figure 8 of the Raft paper.",
       ask:
-        "A leader copies an entry of an older term to a majority, marks it as committed, and crashes. What can happen to the entry?",
+        "A leader copies an entry of an older term to a majority, and marks it as committed. What can happen to the entry?",
       options: [
         "Nothing: a majority has it",
-        "It waits until the leader is back",
-        "Another member wins and overwrites it",
+        "It must be committed again in the next term",
+        "Another member wins without it, and can overwrite it",
       ],
       outcome:
-        "The winner's last term was higher, so a majority voted for it, and the counted entry was replaced.",
+        "The winner's last term was higher, so a majority voted for it. It has another entry in the counted one's place.",
     },
     commitWhatWasCompared: {
-      title: "Commit only entries that match the leader's",
-      otherwise: "or a member applies entries that no leader sent",
+      title: titles.commitWhatWasCompared,
+      otherwise: "or a member applies entries that were never committed",
       why:
         "A heartbeat contains the commit index. It does not prove that the follower's log matches the leader's. Only an append compares the logs.",
       ask:
-        "A follower has 9 entries, some of them from an old leader. It receives commit index 9. What does it apply?",
+        "A follower's log differs from the leader's from entry 5 on. It receives commit index 6. What does it apply?",
       options: [
         "Only entries that match the leader's",
-        "All 9, as if they were committed",
+        "All up to entry 6, as if they were committed",
         "Nothing for now",
       ],
       outcome: "Same index, different entry: it applied an entry that no leader had committed.",
     },
     onDiskBeforeAcknowledged: {
-      title: "On disk before it is acknowledged",
-      otherwise: "or a power cut loses an acknowledged write",
+      title: titles.onDiskBeforeAcknowledged,
+      otherwise: "or a power cut loses a committed entry",
       why: "“Committed” means: on a majority of disks. Entries in memory are lost in a power cut.",
       ask:
-        "Followers acknowledge entries in memory. Then the power fails. What happens to writes that were acknowledged to clients?",
+        "Followers acknowledge entries in memory. Then the power fails. What happens to entries that the leader has committed?",
       options: [
         "They come back from the leader",
         "They are in the others' memory",
         "They can be lost, and replaced by others",
       ],
-      outcome: "The majority that held the write held it in memory only.",
+      outcome:
+        "The leader committed entry 5 while it was in memory only. After the power cut, no disk had it.",
     },
     snapshotBeforeCut: {
-      title: "Save the snapshot before compacting the log",
+      title: titles.snapshotBeforeCut,
       otherwise: "or a restart finds neither",
       why:
         "The log may be compacted only after the snapshot that replaces it is on disk. The disk must have one of the two at every moment.",
@@ -237,54 +249,60 @@ export const galleryEn = {
       outcome: "It cannot start: the entries before the rest of the log are lost.",
     },
     readAsksQuorum: {
-      title: "A read checks with a quorum first",
+      title: titles.readAsksQuorum,
       otherwise: "or an isolated leader returns stale values",
       why:
         "An isolated leader receives no sign that it was replaced. So before each linearizable read, it confirms its leadership with a quorum (ReadIndex).",
       ask:
-        "The old leader is isolated. The others have elected a new one and written x=2. What does a read of x at the old leader return?",
-      options: ["A timeout", "The stale value, as if it were current", "The new value"],
-      outcome: "It returned the stale value after the newer write was acknowledged to another client.",
+        "The old leader is isolated. The others have elected a new one and created the key k0. What does a read of k0 at the old leader return?",
+      options: ["A timeout", "“Not found”, as if that were still true", "The new value"],
+      outcome: "It returned “not found” after the write had been acknowledged: a stale read.",
     },
     oneChangeAtATime: {
-      title: "One membership change at a time",
+      title: titles.oneChangeAtATime,
       otherwise: "or two majorities share no member",
       why:
         "If two configurations differ by one member, their majorities overlap. With two changes at once, they can differ by more, and majorities may not overlap.",
-      ask: "A second member is added before the first addition is committed. What can go wrong?",
+      ask: "A second member is removed before the first removal is committed. What can go wrong?",
       options: [
         "The second is rejected",
         "The cluster stops for a while",
         "Two groups each count as a majority",
       ],
-      outcome: "Each side used its own configuration, and both reached a majority.",
+      outcome:
+        "infra2 and infra4 committed as 2 of the 3 remaining voters. infra1, infra3 and infra5 elected a leader as 3 of the original 5.",
     },
     randomTimeouts: {
-      title: "Election timeouts are randomised",
+      title: titles.randomTimeouts,
       otherwise: "or votes are split for ever",
       why: "Equal timeouts fire at the same moment. With random timeouts, one member is usually first.",
       ask: "All members have the same election timeout. When is there a leader?",
       options: ["Immediately", "Perhaps never", "After the second round"],
-      outcome: "In each round all members become candidates at once, and each votes for itself.",
+      outcome:
+        "In each round all members become candidates before any request for a vote arrives, and each votes for itself.",
+      ending: "No leader in 4 s of cluster time",
     },
     askBeforeTerm: {
-      title: "Win a pre-vote before starting a term",
+      title: titles.askBeforeTerm,
       otherwise: "or a flaky link deposes every leader",
       why:
         "A member behind a bad link keeps starting elections. With pre-vote, it first asks whether it could win. Its term does not grow, and the leader stays.",
       ask:
         "One member's link fails again and again. It begins a new term at each election timeout. What happens to the others?",
       options: ["Their leader steps down again and again", "Nothing: it is alone", "They exclude it"],
-      outcome: "Each time the link is back, the higher term makes a healthy leader step down.",
+      outcome:
+        "Each time the link is back, the higher term makes a healthy leader step down. Entries 9 to 12 are only the new leaders' no-ops. With the rule, infra1 leads term 2 throughout.",
+      ending: "Each of four reconnections deposed a leader",
     },
     onlyPresentLeaderHoldsOff: {
-      title: "An old leader must not reset election timers",
+      title: titles.onlyPresentLeaderHoldsOff,
       otherwise: "or an old leader blocks all elections",
       why: "A stale append comes from an old leader. If it resets the election timers, no election starts.",
       ask:
         "A leader of an old term can send, but receives nothing. Its messages reset all election timers. What happens?",
       options: ["It is elected once more", "No election ever starts", "The others soon replace it"],
-      outcome: "All members wait for a leader that receives none of their messages.",
+      outcome: "Both followers wait for a leader that receives none of their messages.",
+      ending: "No election in the last 4 s of cluster time",
     },
   } satisfies Record<BrokenRuleKey, RuleWords>,
 };

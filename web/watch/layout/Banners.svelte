@@ -1,5 +1,6 @@
 <script lang="ts">
 // The strips between the top bar and the stage.
+import { isCorrectRaft } from "#core/cluster/plan.ts";
 import { getSession } from "../state/session.ts";
 import Lazy from "#web/kit/Lazy.svelte";
 import { loadSiteView, siteViewFailure } from "../drawings/sites/site_view.svelte.ts";
@@ -21,6 +22,11 @@ const failure = $derived(siteViewFailure(display.topology));
 {#if sharing.awaitsConsent}
   <Lazy load={() => import("../parts/share/RunWithCode.svelte")}>
     {#snippet children(RunWithCode)}<RunWithCode />{/snippet}
+  </Lazy>
+{/if}
+{#if !isCorrectRaft(display.frame.plan)}
+  <Lazy load={() => import("../parts/share/AlteredRaftBand.svelte")}>
+    {#snippet children(AlteredRaftBand)}<AlteredRaftBand hasLink />{/snippet}
   </Lazy>
 {/if}
 {#if banner}<banner.component {...banner.props} />{/if}

@@ -15,8 +15,8 @@ export interface Overlay {
   readonly banner?: Part | null;
   /** Shown over the logs. */
   readonly card?: Part | null;
-  /** Explains how the run ended: by a violation, or else by reaching `endedMs`. */
-  readonly outcome?: (Part & { readonly name: string; readonly endedMs: number | null }) | null;
+  /** Explains how the run ended: by a violation, or else as `ending` says once it is set. */
+  readonly outcome?: (Part & { readonly name: string; readonly ending: string | null }) | null;
   /** A question is open that the text about the quorum would give away. */
   readonly hidesQuorum?: boolean;
   /** A scenario's acts, which are the chapters of its run. */

@@ -44,6 +44,11 @@ export function situation(now: Situation): Rich {
       { names },
     ) => [`${list(names)} are both leaders, each with a majority of its own configuration.`],
     splitBrain: ({ names }) => [bold("Split brain."), ` ${list(names)} both accept writes.`],
+    leaders: ({ leaders }) =>
+      leaders.length === 0 ? ["No leader."] : leaders.flatMap((
+        one,
+        at,
+      ) => [`${at === 0 ? "" : " "}${one.name} is the leader in `, term(one.term), "."]),
     waiting: ({ next }) => [`No leader. ${next} will time out next.`],
     campaign: () => ["No leader. A candidate is waiting for votes."],
     noQuorum: ({ needed, size }) => [

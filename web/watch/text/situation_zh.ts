@@ -31,6 +31,10 @@ export function situation(now: Situation): Rich {
     rivals: (now) => [`${list(now.names)} 都是`, term(now.term), "的领导者。"],
     twoMajorities: ({ names }) => [`${list(names)} 都是领导者，${B}各自拥有自己列表的多数。`],
     splitBrain: ({ names }) => [bold("脑裂。"), `${B}${list(names)} ${B}都在接受写入。`],
+    leaders: ({ leaders }) =>
+      leaders.length === 0
+        ? ["现在没有领导者。"]
+        : leaders.flatMap((one) => [term(one.term), `的领导者是 ${one.name}。${B}`]),
     waiting: ({ next }) => [`现在没有领导者。${B}${next} 的选举计时器${B}会最先到期。`],
     campaign: () => [`现在没有领导者。${B}候选者正在等待选票。`],
     noQuorum: ({ needed, size }) => [

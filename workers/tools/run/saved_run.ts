@@ -6,6 +6,10 @@ import { ask } from "#core/teaching/what_if/ask.ts";
 import { type NamedQuestion, resolveQuestion } from "#core/teaching/what_if/named_question.ts";
 import { ANSWERS_EN } from "#core/teaching/what_if/sentences_en.ts";
 import type { MemberId } from "#core/base/ids.ts";
+import { brokenRuleOf } from "#core/cluster/broken_rules.ts";
+import { alterationsOf } from "#core/cluster/sentences/altered_raft.ts";
+import { ALTERED_RAFT_EN } from "#core/cluster/sentences/altered_raft_en.ts";
+import { galleryFile, galleryRecord } from "#core/cluster/timeline/gallery/mod.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
 import { isDamage } from "#core/cluster/violation.ts";
 import { damageIn } from "#core/cluster/timeline/unverified_state.ts";
@@ -33,6 +37,8 @@ const RUN_FILE = { what: "a saved run", bytesMax: RUN_TEXT_MAX, mayStartWith: st
  */
 export async function readRun(what: string): Promise<RunFile | string> {
   const query = /#\/run\?(.*)$/s.exec(what)?.[1];
+  const rule = new URLSearchParams(query).get("g");
+  if (rule !== null) return galleryRun(rule);
   let reading: RunReading;
   try {
     reading = query === undefined
@@ -51,6 +57,12 @@ export async function readRun(what: string): Promise<RunFile | string> {
     case "run":
       return reading.file;
   }
+}
+
+/** The address of a run in the gallery holds only the name of its rule. */
+function galleryRun(name: string): RunFile | string {
+  const rule = brokenRuleOf(name);
+  return rule === null ? `the gallery has no rule called "${name}"` : galleryFile(galleryRecord(rule.key)!);
 }
 
 /** How long a run without a saved moment goes on after its last action, in virtual milliseconds. */
@@ -126,6 +138,7 @@ function playFile(file: RunFile, question: NamedQuestion | null): Outcome {
     `  ${name}  ${role}, term ${term}, committed ${commit}, applied ${applied}, keys ${kvHash}`
   );
   const lines = [
+    ...alterationsOf(plan, ALTERED_RAFT_EN).map(({ label, detail }) => `${label} ${detail}`),
     `${plan.size} members, ${plan.profile} timing, ${plan.rules} rules, seed ${
       plan.seed.toString(16)
     }, ${actions.length} actions`,

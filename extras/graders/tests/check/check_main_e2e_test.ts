@@ -70,7 +70,7 @@ Deno.test(
       assert.equal(opensAtMs, Math.max(0, Math.floor(call.atMs - 40)));
       assert.match(
         played.lines.join("\n"),
-        /^broken: oneLeaderPerTerm: infra\d and infra\d are both leaders/m,
+        /^broken: oneLeaderPerTerm: infra\d became the leader of term \d+, which already had/m,
       );
     } finally {
       await Deno.remove(folder, { recursive: true });

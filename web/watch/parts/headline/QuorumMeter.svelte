@@ -2,7 +2,7 @@
 // Shows the quorum as one dot per voter, followed by a sentence. A divider separates partitions, and a
 // capsule encloses each site.
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
-import { quorumFact } from "#core/cluster/frame/situation.ts";
+import { isPredictable, quorumFact } from "#core/cluster/frame/situation.ts";
 import { bySite, ONE_SITE } from "#core/cluster/sites/sites.ts";
 import { isUp, isVoter, splitLeaders } from "#core/cluster/frame/reading.ts";
 import { getSession } from "#web/watch/state/session.ts";
@@ -99,9 +99,9 @@ const capsules = $derived.by(() => {
       {#if pip.kind === "stopped"}<path class="cross" d="M{pip.x - 1.9} 8.1l3.8 3.8m0-3.8l-3.8 3.8" />{/if}
     {/each}
   </svg>
-  {#if stageLock.overlay.hidesQuorum}
-    <!-- The pips alone. -->
-  {:else if short && !fact.isJoint}
+  {#if stageLock.overlay.hidesQuorum || display.frame.plan.learner}
+    <!-- The pips alone. A student's code may count in any way. -->
+  {:else if (short || !isPredictable(display.frame.plan)) && !fact.isJoint}
     <b>{page.text.quorumShort(fact.needed, fact.size)}</b>
   {:else}
     {#if hasShortForm}<span class="brief words whole-sentences" aria-hidden="true">

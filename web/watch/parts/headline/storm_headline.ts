@@ -9,7 +9,14 @@ import type { Moment } from "#web/watch/model/moment.ts";
 import type { AccountWords } from "#web/watch/text/account/words.ts";
 
 /** The other situations, such as a lost quorum, matter more. */
-const REPLACED: readonly Situation["kind"][] = ["leads", "stale", "waiting", "campaign", "splitVote"];
+const REPLACED: readonly Situation["kind"][] = [
+  "leads",
+  "stale",
+  "leaders",
+  "waiting",
+  "campaign",
+  "splitVote",
+];
 
 /** Null at other times. */
 export function stormHeadline(

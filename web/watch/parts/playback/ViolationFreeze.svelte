@@ -36,12 +36,12 @@ const leadingEvents = $derived(
 const { outcome } = $derived(stageLock.overlay);
 </script>
 
-{#if broken === null && outcome?.endedMs}
+{#if broken === null && outcome?.ending}
   <section
     class="freeze flex-column no-shrink gap-8 overflows ruled-left on-panel"
     {@attach announced}
     data-ended={outcome.name}>
-    <h2 class="hstack gap-8">{text.watched((outcome.endedMs / 1000).toFixed(1))}</h2>
+    <h2 class="hstack gap-8">{outcome.ending}</h2>
     <outcome.component {...outcome.props} />
   </section>
 {:else if broken}
@@ -101,17 +101,26 @@ const { outcome } = $derived(stageLock.overlay);
   background: var(--panel);
 }
 @media (max-width: 799.9px) {
+  /* It takes the place of what is under the stage, and so never covers a member. */
   .freeze {
-    position: fixed;
     z-index: 5;
-    left: 0;
-    right: 0;
-    bottom: 0;
+    grid-area: half / half / -1 / -1;
     width: auto;
-    max-height: 44dvh;
+    min-height: 0;
     box-shadow: var(--shadow-2);
     border-left: 0;
     border-top: 1px solid var(--line-strong);
+  }
+  /* It has no buttons of its own, so the time bar stays. */
+  .freeze[data-ended] {
+    grid-area: half;
+  }
+}
+/* One row of buttons leaves a small screen room for the text. */
+@media (max-width: 799.9px), (max-height: 619.9px) {
+  .acts {
+    grid-template-columns: 1fr 1fr;
+    padding-bottom: var(--s-8);
   }
 }
 @media (min-width: 800px) and (max-width: 1199.9px) {
@@ -121,6 +130,11 @@ const { outcome } = $derived(stageLock.overlay);
     right: 0;
     top: 0;
     bottom: 0;
+  }
+  /* Over a comparison, it would hide the run that it is compared with. */
+  :global(.twin) ~ .freeze {
+    position: static;
+    width: 280px;
   }
 }
 </style>

@@ -5,6 +5,7 @@ import { FrameInvariants } from "#core/cluster/verification/frame_invariants.ts"
 import type { MemberId } from "#core/base/ids.ts";
 import { type ClusterEvent, lastNumberAt } from "#core/cluster/events.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import { isCorrectRaft } from "#core/cluster/plan.ts";
 import { EventDescriber, isNotable } from "#core/cluster/sentences/event_describer.ts";
 import type { Description } from "#core/cluster/sentences/sentences.ts";
 import type { Lane } from "#web/watch/model/lane.ts";
@@ -71,7 +72,8 @@ export class RunMonitor {
       page.inform(() => page.text.runs.stoppedAt(page.text.runs.stops[stopAt]));
     }
     const { runs } = this.#player;
-    if (fresh.length > 0 && runs.divergence === null) runs.findDivergence();
+    // A run also differs by having no event where the other has one.
+    if (runs.divergence === null) runs.findDivergence();
     for (const { number } of fresh) this.lastEventNumber = Math.max(this.lastEventNumber, number);
     if (notable.some(({ key }) => key === "action")) this.acted.emit();
   }
@@ -126,8 +128,7 @@ export class RunMonitor {
     checker.takeFrame(frame);
     // With a rule removed from the core, these checks do not apply: the invariant that the rule protects and
     // the simulator's own checkers find the violation. A forced restart ends all checks.
-    const isCorrectRaft = frame.plan.broken === undefined && frame.plan.learner === undefined;
-    const seen = isCorrectRaft && !frame.forced && !frame.hasLostDisk ? checker.violation : null;
+    const seen = isCorrectRaft(frame.plan) && !frame.forced && !frame.hasLostDisk ? checker.violation : null;
     const reported = frame.violation ?? null;
     const checkCount = frame.checkCount ?? checker.checkCount;
     const eventNumber = this.invariants.broken?.eventNumber ??
