@@ -91,24 +91,3 @@ browserTest(
     }
   },
 );
-
-browserTest(
-  "the second click of a double click neither undoes nor applies a correction",
-  "blank",
-  async ({ page, url }) => {
-    await page.goto(`${url}#/will-it-start`);
-    const box = page.locator("[data-config-box]");
-    await box.fill(FAULTY);
-    // The browser counts the clicks even if the second lands on the button that has replaced the first.
-    const clickAgain = (name: string) =>
-      page.getByRole("button", { name }).dispatchEvent("click", { detail: 2 });
-
-    await page.getByRole("button", { name: "Apply the correction" }).click();
-    await clickAgain("Undo");
-    await expect(box).toHaveValue(CORRECT);
-
-    await page.getByRole("button", { name: "Undo" }).click();
-    await clickAgain("Apply the correction");
-    await expect(box).toHaveValue(FAULTY);
-  },
-);

@@ -52,18 +52,15 @@ function addedLines(before: string, after: string): string[] {
   return [...added];
 }
 
-// Each of the two buttons removes itself, so it hands the focus to the other. That one may then lie under the
-// pointer, so both ignore the second click of a double click.
-async function correct({ detail: clickCount }: MouseEvent): Promise<void> {
-  if (clickCount > 1) return;
+// Each of the two buttons removes itself, so it hands the focus to the other.
+async function correct(): Promise<void> {
   pasted.correct(correction!);
   await tick();
   undoButton?.focus();
   if (lines[0]) onreveal(lines[0]);
 }
 
-async function undo({ detail: clickCount }: MouseEvent): Promise<void> {
-  if (clickCount > 1) return;
+async function undo(): Promise<void> {
   pasted.edit(pasted.corrected!.before);
   await tick();
   correctButton?.focus();
