@@ -90,6 +90,8 @@ pageTest(
       assert.equal(await page.locator("[data-verdict]").count(), 0);
       assert.equal(page.url(), address);
     }
+    await page.goto(`${url}#/possible?log=1/1`);
+    await page.getByRole("alert").getByText("Did you mean logs?").waitFor();
     await note("the mistake", page.getByRole("main"));
 
     await page.getByRole("link", { name: "Open the page without it" }).click();

@@ -21,7 +21,7 @@ export type Check = (value: string) => Fault | null;
 
 export type Fault =
   | { readonly kind: "unknownPart" | "repeated" }
-  | { readonly kind: "unknownName"; readonly names: readonly string[] }
+  | { readonly kind: "unknownName"; readonly name: string; readonly names: readonly string[] }
   | { readonly kind: "notOneOf"; readonly choices: readonly string[] }
   | { readonly kind: "notInRange"; readonly min: number; readonly max: number }
   | { readonly kind: "notLike"; readonly example: string }
@@ -84,7 +84,7 @@ function parameterMistakeIn({ pageName, path, query }: Place, form: AddressForm)
   for (const [at, [name, value]] of pairs.entries()) {
     const check = checks.get(name);
     let fault: Fault | null;
-    if (check === undefined) fault = { kind: "unknownName", names: Object.keys(form.parameters ?? {}) };
+    if (check === undefined) fault = { kind: "unknownName", name, names: Object.keys(form.parameters ?? {}) };
     else if (seen.has(name) && name !== form.repeatable) fault = { kind: "repeated" };
     else fault = check(value);
     seen.add(name);

@@ -54,7 +54,7 @@ export const zh: Strings = {
     unknown: (address) => `没有 ${address} 这个地址，已改为打开本页。`,
     unknownLanguage: "地址指定了别的语言。Flotilla 只支持 lang=en 和 lang=zh。",
     more: "更多",
-    extras: "扩展功能",
+    extras: "附加功能",
     pages: {
       playground: "实验台",
       run: "实验台",

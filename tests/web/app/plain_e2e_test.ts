@@ -99,7 +99,7 @@ browserTest("the guide has the site's menu, theme switch and search", "blank", a
   };
 
   await page.getByRole("button", { name: "更多" }).click();
-  await page.getByText("扩展功能").click();
+  await page.getByText("附加功能").click();
   await page.locator("header a[href='../../?lang=zh#/attach']").waitFor();
   await page.locator("[data-theme-choice=auto]").click();
   await page.locator("[data-theme-choice=light]").click();

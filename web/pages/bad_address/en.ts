@@ -7,6 +7,7 @@ export const badAddressEn = {
   repeated: "This setting is given twice.",
   noNames: "This page takes no settings.",
   unknownName: (names: readonly string[]) => `There is no such setting. This page takes ${names.join(", ")}.`,
+  misspelt: (name: string) => `There is no such setting. Did you mean ${name}?`,
   notOneOf: (choices: readonly string[]) =>
     choices.length === 1 ? `The only value is ${choices[0]}.` : `Give one of ${choices.join(", ")}.`,
   notInRange: (min: number, max: number) => `Give a whole number from ${min} to ${max}.`,

@@ -1,5 +1,6 @@
 // Phrases a mistake in an address.
 
+import { nearestWord } from "#core/base/nearest_word.ts";
 import type { Fault, Mistake } from "#web/addresses/address_form.ts";
 import type { Page } from "#web/app/page.svelte.ts";
 import { badAddressEn, type BadAddressStrings } from "./en.ts";
@@ -22,7 +23,7 @@ export function faultSentence(fault: Fault, page: Page): string {
     case "repeated":
       return text[fault.kind];
     case "unknownName":
-      return fault.names.length === 0 ? text.noNames : text.unknownName(fault.names);
+      return unknownNameSentence(fault, text);
     case "notOneOf":
       return text.notOneOf(fault.choices);
     case "notInRange":
@@ -42,4 +43,17 @@ export function faultSentence(fault: Fault, page: Page): string {
     case "explained":
       return fault.sentences[page.language];
   }
+}
+
+function unknownNameSentence(
+  { name, names }: Extract<Fault, { kind: "unknownName" }>,
+  text: BadAddressStrings,
+): string {
+  // Any two short names are close to each other.
+  const near = nearestWord(
+    name.slice(0, TEXT_LENGTH_MAX).toLowerCase(),
+    names.filter(({ length }) => length > 3),
+  );
+  if (near) return text.misspelt(near);
+  return names.length === 0 ? text.noNames : text.unknownName(names);
 }

@@ -9,6 +9,7 @@ export const badAddressZh: BadAddressStrings = {
   repeated: "这项设置出现了两次。",
   noNames: "这个页面不接受任何设置。",
   unknownName: (names) => `没有这项设置。可用的设置有 ${names.join("、")}。`,
+  misspelt: (name) => `没有这项设置。是不是想写 ${name}？`,
   notOneOf: (choices) =>
     choices.length === 1 ? `唯一可用的值是 ${choices[0]}。` : `可用的值有 ${choices.join("、")}。`,
   notInRange: (min, max) => `请给出 ${min} 到 ${max} 之间的整数。`,
