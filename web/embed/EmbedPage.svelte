@@ -115,7 +115,7 @@ $effect(() => {
 <div class="embed flex-column">
   {#if !isCorrectRaft(session.display.frame.plan)}
     <Lazy load={() => import("../watch/parts/share/AlteredRaftBand.svelte")}>
-      {#snippet children(AlteredRaftBand)}<AlteredRaftBand />{/snippet}
+      {#snippet children(AlteredRaftBand)}<AlteredRaftBand isBrief />{/snippet}
     </Lazy>
   {/if}
   <main

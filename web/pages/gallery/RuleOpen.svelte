@@ -21,7 +21,7 @@ interface Props {
   readonly text: GalleryStrings;
 }
 let { rule, record, text }: Props = $props();
-/** The still shows the cluster this long before the end of the run. */
+/** The still shows the cluster this long before the end of the run, or after a later fault that the question names. */
 const BEFORE_MS = 40;
 
 const page = getPage();
@@ -44,7 +44,8 @@ $effect(() => {
 function stillBefore({ endMs }: GalleryRecord): Still {
   const { plan, actions } = galleryFile(record);
   const run = new SimRun({ plan, actions });
-  run.advanceTo(Math.max(0, endMs - BEFORE_MS));
+  const lastAction = actions.findLast(({ atMs }) => atMs < endMs);
+  run.advanceTo(Math.max(lastAction?.atMs ?? 0, endMs - BEFORE_MS));
   return stillOf(run);
 }
 

@@ -26,7 +26,7 @@ const failure = $derived(siteViewFailure(display.topology));
 {/if}
 {#if !isCorrectRaft(display.frame.plan)}
   <Lazy load={() => import("../parts/share/AlteredRaftBand.svelte")}>
-    {#snippet children(AlteredRaftBand)}<AlteredRaftBand hasLink />{/snippet}
+    {#snippet children(AlteredRaftBand)}<AlteredRaftBand />{/snippet}
   </Lazy>
 {/if}
 {#if banner}<banner.component {...banner.props} />{/if}

@@ -8,8 +8,8 @@ import { hashOf } from "#web/addresses/place.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "#web/watch/state/session.ts";
 
-/** `hasLink`: to the rule in the gallery, which an embed cannot open. */
-let { hasLink = false }: { readonly hasLink?: boolean } = $props();
+/** `isBrief`: for an embed, which has room for one line and cannot open the gallery. */
+let { isBrief = false }: { readonly isBrief?: boolean } = $props();
 const page = getPage();
 const { display } = getSession();
 const text = $derived(page.language === "zh" ? ALTERED_RAFT_ZH : ALTERED_RAFT_EN);
@@ -22,17 +22,21 @@ const alterations = $derived(alterationsOf(plan, text));
   aria-label={alterations[0]?.label}
   class="band hstack spread gap-16 text-sm banner"
   data-rule-band={broken ?? "code"}>
-  <div>
+  <div class="can-shrink">
     {#each alterations as { label, detail } (label)}
-      <p class="break-anywhere"><b>{label}</b> {detail}</p>
+      <p class={isBrief ? "brief nowrap" : "break-anywhere"}><b>{label}</b> {detail}</p>
     {/each}
   </div>
-  {#if hasLink && broken}
+  {#if !isBrief && broken}
     <a class="nowrap touch-target" href={hashOf("gallery", undefined, [broken])}>{text.allRules}</a>
   {/if}
 </aside>
 
 <style>
+.brief {
+  overflow: hidden;
+  text-overflow: ellipsis;
+}
 @media (max-width: 799.9px) {
   .band {
     padding: var(--s-2) var(--s-12);
