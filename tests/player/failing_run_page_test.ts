@@ -7,7 +7,7 @@ import { failingRun } from "#core/cluster/timeline/failing_run.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { fileOf, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { drawBrokenPlan } from "#core/cluster/verification/gallery.ts";
-import { runsEn } from "#web/watch/text/runs_en.ts";
+import { INVARIANT_NAMES } from "#web/watch/text/invariant_names.ts";
 import { BROKEN_SEEDS, huntBroken } from "../simulator/broken_seeds.ts";
 import { pageTest } from "../support/in_process.ts";
 import { assertShown, expect } from "../support/shown.ts";
@@ -38,7 +38,7 @@ for (
       const freeze = page.locator(`[data-violation=${run.violation!.invariant}]`);
       await freeze.waitFor();
       await page.locator("[data-clock=paused]").waitFor();
-      await freeze.getByRole("heading", { name: runsEn.invariants[run.violation!.invariant]! }).waitFor();
+      await freeze.getByRole("heading", { name: INVARIANT_NAMES.en[run.violation!.invariant]! }).waitFor();
       await expect(freeze).toHaveText(new RegExp(`Violated at event ${run.violation!.eventNumber}\\b`), {
         useInnerText: true,
       });

@@ -1,6 +1,7 @@
 <script lang="ts">
 // The embedded view: the stage, its caption and the time bar. It fits a height of 320 px and a phone's width.
 // Where there is room, it adds the chapters, the log and the speed.
+import { INVARIANT_NAMES } from "#web/watch/text/invariant_names.ts";
 import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import { isCorrectRaft } from "#core/cluster/plan.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
@@ -140,7 +141,7 @@ $effect(() => {
         </Lazy>
       {:else if broken}
         <h1 class="violated violation-text size-lg">
-          {page.text.runs.invariants[broken.invariant] ?? broken.invariant}
+          {INVARIANT_NAMES[page.language][broken.invariant] ?? broken.invariant}
         </h1>
         <p>
           {page.text.runs.brokenAt(

@@ -1,5 +1,6 @@
 <script lang="ts">
 // Shows a counterexample: the violated invariant, the call that caused it, and its consequences.
+import { INVARIANT_NAMES } from "#web/watch/text/invariant_names.ts";
 import type { Snippet } from "svelte";
 import type { ExerciseArgument, ViolationVerdict } from "../core/verdict.ts";
 import type { WriteStrings } from "./en.ts";
@@ -36,7 +37,7 @@ const values = $derived(new Map(call?.arguments.map(({ name, value }) => [name, 
     <span class="mark failed status-mark" aria-hidden="true">!</span><span>
       {text.breaks}
       <span class="promise violation-text">
-        {explained?.title ?? strings.runs.invariants[answer.promise] ?? answer.promise}
+        {explained?.title ?? INVARIANT_NAMES[language][answer.promise] ?? answer.promise}
       </span>
     </span>
   </h2>

@@ -1,6 +1,7 @@
 <script lang="ts">
 // The layout shared by the exercises and the whole algorithm: the editor and its verdict on the left, and a
 // reference panel or the failing run on the right.
+import { INVARIANT_NAMES } from "#web/watch/text/invariant_names.ts";
 import { type Snippet, tick, untrack } from "svelte";
 import {
   type ExerciseArgument,
@@ -111,7 +112,7 @@ const announcement = $derived.by(() => {
   const { verdict, stopped } = trial;
   if (verdict === null) return stopped ? text.stopped : "";
   if (verdict.kind !== "breaks") return text[verdict.kind];
-  return `${text.breaks} ${explain?.(verdict).title ?? page.text.runs.invariants[verdict.promise] ?? ""}`;
+  return `${text.breaks} ${explain?.(verdict).title ?? INVARIANT_NAMES[page.language][verdict.promise] ?? ""}`;
 });
 
 $effect(() => {

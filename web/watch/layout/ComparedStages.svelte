@@ -1,6 +1,7 @@
 <script lang="ts">
 // Shows two runs with a common history side by side, and says where they diverge.
 import { getSession } from "../state/session.ts";
+import { divergenceOf } from "../state/runs/divergence.ts";
 import { eventName } from "../text/event_name.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { Lane } from "../model/lane.ts";
@@ -17,6 +18,11 @@ const { display, player, stageLock } = getSession();
 const text = $derived(page.text.runs);
 const beside = $derived(player.runs.beside);
 const parting = $derived(player.runs.divergence);
+// At every frame, and not only at an event: a run also differs by having no event where the other has one.
+$effect(() => {
+  void display.frame;
+  player.runs.findDivergence(divergenceOf);
+});
 /** Set once the stage has gone past the end of the other run, whose picture then stands still. */
 const endedMs = $derived.by(() => {
   const toMs = beside?.cluster.span?.toMs ?? Infinity;

@@ -46,10 +46,6 @@ export const runsEn = {
   disagreesHere: "The replay of this moment differs from what was recorded.",
   branch: "Branch here",
   lanes: "Runs",
-  runHasCode:
-    "The members of this run execute code from this link or file. Read it first: it plays only when you allow it. The code runs in a sandbox, with no access to this page or the network.",
-  playIt: "Play the run",
-  leaveIt: "Leave it",
   withoutRule: "Without the rule",
   withRule: "With the rule",
   lane: (number: number) => `Run ${number}`,
@@ -86,38 +82,6 @@ export const runsEn = {
   upload: "Open a run from a file",
   copied: "Link copied.",
   copyThis: "Copy this link:",
-  linkHolds: {
-    run: "It opens at this moment, with everything that led to it.",
-    moment: "The link opens the cluster in its current state, without what led to it.",
-  },
-  later: {
-    included: "The run goes on after this moment. Its later chapters, and their values, are included.",
-    leftOut: "The shared run ends at this moment.",
-  },
-  includeLater: "Share the whole run, with what comes later",
-  longLink: (length: number) =>
-    `This link has ${
-      length.toLocaleString("en")
-    } characters, and some chat programs take only 2,000. If it does not arrive whole, send the run as a file.`,
-  limits: {
-    tooLong: "This run is too long for a link. Download it to share all of it.",
-    dropped:
-      "This run has grown too large to share from its beginning. A file starts from a recent state of the cluster.",
-  },
-  unseen: {
-    found:
-      "The cluster’s log still holds deleted or overwritten values that “What happened” does not mention. Their keys:",
-    nothingYet: { link: "Nothing is copied yet. ", file: "Nothing is saved yet. ", embed: "" },
-    without: {
-      link: "Copy a link without these keys",
-      file: "Save a file without these keys",
-      embed: "Embed without these keys",
-    },
-    include: "Include them",
-    leftOut: "These keys are left out:",
-    included: "Earlier values of these keys are included:",
-  },
-  fileHoldsMoment: "The file opens the cluster in its current state, without what led to it.",
   saved: "The run is saved as a file.",
   disagrees:
     "This run was replayed, but differs at that event from what its sender saw. It may come from another version.",
@@ -138,25 +102,6 @@ export const runsEn = {
   broken: (count: number) => count === 1 ? "1 invariant violated" : `1 of ${count} invariants violated`,
   atEvent: (event: number) => `at event ${event}`,
   proof: "Invariants",
-  invariants: {
-    oneLeaderPerTerm: "One leader per term",
-    logMatching: "Log matching",
-    leaderCompleteness: "Leaders have all committed entries",
-    committedNeverChanges: "Committed entries never change",
-    statesAgree: "Same log, same state",
-    monotone: "Term and commit index never decrease",
-    comesBack: "A member can restart from its own disk",
-    linearizable: "Reads are linearizable",
-    durableBeforeAnswer: "On disk before acknowledged",
-    acknowledgedStays: "Acknowledged writes are durable",
-    servedOnce: "A command takes effect once",
-    leadershipStays: "A leader with a quorum is not deposed",
-    watchTellsAll: "A watch sends each change once",
-    leaseKept: "A lease never expires early",
-    leaseEnds: "A lease expires unless renewed",
-    convergence: "Without faults, members converge",
-    assertion: "Internal checks pass",
-  } as Readonly<Record<string, string>>,
   brokenAt: (
     event: number,
     names: string,

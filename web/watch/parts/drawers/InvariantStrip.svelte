@@ -1,5 +1,6 @@
 <script lang="ts">
 // Shows the invariants that are checked in this run, and the number of checks. Violations are vermilion.
+import { INVARIANT_NAMES } from "#web/watch/text/invariant_names.ts";
 import { checkedInvariants } from "#core/cluster/verification/frame_invariants.ts";
 import { getSession } from "#web/watch/state/session.ts";
 import Popover from "#web/kit/Popover.svelte";
@@ -49,7 +50,7 @@ let open = $state(false);
         {#each names as name (name)}
           <li class={{ broken: proof.broken?.invariant === name }}>
             {proof.broken?.invariant === name ? "!" : "✓"}
-            {text.invariants[name]}
+            {INVARIANT_NAMES[page.language][name]}
           </li>
         {/each}
       </ul>

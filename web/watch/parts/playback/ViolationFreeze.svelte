@@ -2,6 +2,7 @@
 // Shown when a rule of Raft is broken. The stage stops, and this panel shows the rule, the members, and the
 // events that led to it. A run of the gallery adds its own explanation; a gallery run in which no rule breaks
 // ends after a set time.
+import { INVARIANT_NAMES } from "#web/watch/text/invariant_names.ts";
 import { getSession } from "#web/watch/state/session.ts";
 import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
@@ -49,8 +50,9 @@ const { outcome } = $derived(stageLock.overlay);
     class="freeze flex-column no-shrink gap-8 overflows ruled-left on-panel"
     data-violation={broken.invariant}>
     <h2 class="hstack gap-8" {@attach announced}>
-      <span class="mark failed status-mark" aria-hidden="true">!</span>{text.invariants[broken.invariant] ??
-        broken.invariant}
+      <span class="mark failed status-mark" aria-hidden="true">!</span>{INVARIANT_NAMES[page.language][
+        broken.invariant
+      ] ?? broken.invariant}
     </h2>
     <p class="where">{text.brokenAt(broken.eventNumber, names)}</p>
     <p {@attach announced}>{explanation}</p>

@@ -1,5 +1,7 @@
 <script lang="ts">
 // Asks for consent before playing a run that contains code, and shows that code.
+import { shareEn } from "./en.ts";
+import { shareZh } from "./zh.ts";
 import { codeIn, type RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { getSession } from "#web/watch/state/session.ts";
 import { getPage } from "#web/app/page.svelte.ts";
@@ -9,7 +11,7 @@ import { announced } from "#web/kit/announced.ts";
 const page = getPage();
 const session = getSession();
 const { player, sharing, stageLock } = session;
-const text = $derived(page.text.runs);
+const text = $derived(page.language === "zh" ? shareZh : shareEn);
 const file = $derived(sharing.awaitsConsent);
 
 async function play(chosen: RunFile): Promise<void> {

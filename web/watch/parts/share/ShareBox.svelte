@@ -1,6 +1,8 @@
 <script lang="ts">
 // The seed that identifies this run, and the ways to share it: a link to this moment, a file to save, and a
 // file to open.
+import { shareEn } from "./en.ts";
+import { shareZh } from "./zh.ts";
 import { openFile } from "./open_file.ts";
 import { getSession } from "#web/watch/state/session.ts";
 import Popover from "#web/kit/Popover.svelte";
@@ -20,6 +22,7 @@ const page = getPage();
 const session = getSession();
 const { display, sharing } = session;
 const text = $derived(page.text.runs);
+const words = $derived(page.language === "zh" ? shareZh : shareEn);
 const shared = $derived(sharing.shown);
 /** What the box shows. A new link or file opens it too. */
 let part: "ways" | "embed" | "etcd" | null = $state(null);
@@ -93,7 +96,9 @@ async function openChosen(file: File): Promise<void> {
           {#snippet children(TryOnEtcd)}<TryOnEtcd />{/snippet}
         </Lazy>
       {:else if shared}
-        {#if shared.limit}<p class="warn" data-share-limit={shared.limit}>{text.limits[shared.limit]}</p>{/if}
+        {#if shared.limit}<p class="warn" data-share-limit={shared.limit}>
+            {words.limits[shared.limit]}
+          </p>{/if}
         {#if shared.done === "saved"}<p {@attach announced}>{text.saved}</p>{/if}
         {#if shared.link}
           <p {@attach announced}>{shared.done ? text.copied : text.copyThis}</p>
@@ -105,12 +110,12 @@ async function openChosen(file: File): Promise<void> {
             data-run-link
             onfocus={(event) => event.currentTarget.select()}
             {@attach shared.done ? null : takesFocus} />
-          <p class="sub" data-link-holds={shared.link.holds}>{text.linkHolds[shared.link.holds]}</p>
+          <p class="sub" data-link-holds={shared.link.holds}>{words.linkHolds[shared.link.holds]}</p>
           {#if shared.link.isLong}<p class="warn" data-link-long>
-              {text.longLink(shared.link.url.length)}
+              {words.longLink(shared.link.url.length)}
             </p>{/if}
         {/if}
-        {#if shared.isMoment && shared.done}<p class="sub">{text.fileHoldsMoment}</p>{/if}
+        {#if shared.isMoment && shared.done}<p class="sub">{words.fileHoldsMoment}</p>{/if}
         <SharedContent
           offer={shared}
           choices={shared}

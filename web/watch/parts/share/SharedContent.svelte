@@ -1,5 +1,7 @@
 <script lang="ts">
 // What a link, a file or an embed holds beyond what is on the screen, and the sender's choices about it.
+import { shareEn } from "./en.ts";
+import { shareZh } from "./zh.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { announced } from "#web/kit/announced.ts";
 import { takesFocus } from "#web/kit/typing.ts";
@@ -15,7 +17,7 @@ interface Props {
 }
 let { offer, choices, later, way, onchoose }: Props = $props();
 const page = getPage();
-const text = $derived(page.text.runs);
+const text = $derived(page.language === "zh" ? shareZh : shareEn);
 const { endsAtPlayhead, choice } = $derived(choices);
 </script>
 

@@ -71,9 +71,6 @@ export class RunMonitor {
       this.#player.pause();
       page.inform(() => page.text.runs.stoppedAt(page.text.runs.stops[stopAt]));
     }
-    const { runs } = this.#player;
-    // A run also differs by having no event where the other has one.
-    if (runs.divergence === null) runs.findDivergence();
     for (const { number } of fresh) this.lastEventNumber = Math.max(this.lastEventNumber, number);
     if (notable.some(({ key }) => key === "action")) this.acted.emit();
   }

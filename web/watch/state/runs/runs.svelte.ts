@@ -14,7 +14,7 @@ import {
   rootOf,
   type StageOwner,
 } from "#web/watch/model/lane.ts";
-import { type Divergence, divergenceOf } from "./divergence.ts";
+import type { Divergence, divergenceOf } from "./divergence.ts";
 import { holdsWork, pressesOf, slotOf, surplusLane } from "./visitor_work.ts";
 import { Emitter } from "../emitter.ts";
 
@@ -85,13 +85,13 @@ export class Runs {
   compare(lane: Lane | null, isOther = false): void {
     this.beside = lane;
     this.besideIsOther = lane !== null && isOther;
-    this.findDivergence();
+    this.divergence = null;
   }
 
-  findDivergence(): void {
-    this.divergence = this.beside === null || this.besideIsOther
-      ? null
-      : divergenceOf(this.lane.cluster, this.beside.cluster);
+  /** @param find comes with the view of the comparison, which loads on demand. */
+  findDivergence(find: typeof divergenceOf): void {
+    if (this.beside === null || this.besideIsOther) return;
+    this.divergence ??= find(this.lane.cluster, this.beside.cluster);
   }
 
   /** Branches from the run on the stage. The branch takes the stage. */
@@ -217,7 +217,7 @@ export class Runs {
     this.lane = lane;
     if (this.beside === lane) this.beside = null;
     this.#evict();
-    this.findDivergence();
+    this.divergence = null;
     this.#onEnter(lane);
   }
 

@@ -1,5 +1,7 @@
 <script lang="ts">
 // The HTML snippets that embed the current moment in another page.
+import { shareEn } from "../en.ts";
+import { shareZh } from "../zh.ts";
 import { untrack } from "svelte";
 import { getSession } from "#web/watch/state/session.ts";
 import { embedLinesEn } from "./en.ts";
@@ -14,6 +16,7 @@ import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
 const { display, sharing } = getSession();
+const words = $derived(page.language === "zh" ? shareZh : shareEn);
 const text = $derived(page.language === "zh" ? embedLinesZh : embedLinesEn);
 const copy = $derived(panelStrings(page.language).copy);
 /** Captured when they are first shown, and at each choice. */
@@ -39,8 +42,8 @@ const picture = untrack(() => stillSvg(stillOfFrame(display.frame)));
     {#if found === null}{#if !offer.unseen}<p>{text.tooLong}</p>{/if}{:else}
       {const lines = $derived(embedLines(found.url, picture, text))}
       <p class={limit ? "warn" : "sub"}>
-        {limit && page.text.runs.limits[limit]}
-        {page.text.runs.linkHolds[found.holds]}
+        {limit && words.limits[limit]}
+        {words.linkHolds[found.holds]}
       </p>
       <h3 class="text-sm sub">{text.element}</h3>
       <div data-embed-lines="element"><CopyBlock command={lines.element} text={copy} /></div>
