@@ -1,11 +1,5 @@
 // English strings about runs, time travel and invariants.
 
-const plural = (
-  count: number,
-  one: string,
-  many: string,
-) => (count === 1 ? `1 ${one}` : `${count.toLocaleString("en")} ${many}`);
-
 export const runsEn = {
   stepBack: "Previous event (Shift: previous notable event)",
   stepOn: "Next event (Shift: next notable event)",
@@ -94,14 +88,6 @@ export const runsEn = {
     broken: (why: string) =>
       `This run cannot be opened: ${why}. Ask the sender to share it again. Your cluster is unchanged.`,
   },
-  held: (count: number) => plural(count, "invariant holds", "invariants hold"),
-  noneChecked: "No invariant is checked while this run plays",
-  notChecked: "Invariants are not checked after restoring or forcing a new cluster",
-  notCheckedAfterWipe: "Invariants are not checked once a member has run on a wiped disk",
-  heldOver: (count: number) => `over ${plural(count, "check", "checks")}`,
-  broken: (count: number) => count === 1 ? "1 invariant violated" : `1 of ${count} invariants violated`,
-  atEvent: (event: number) => `at event ${event}`,
-  proof: "Invariants",
   brokenAt: (
     event: number,
     names: string,

@@ -4,11 +4,13 @@ import { INVARIANT_NAMES } from "#web/watch/text/invariant_names.ts";
 import { checkedInvariants } from "#core/cluster/verification/frame_invariants.ts";
 import { getSession } from "#web/watch/state/session.ts";
 import Popover from "#web/kit/Popover.svelte";
+import { invariantsEn } from "./invariants_en.ts";
+import { invariantsZh } from "./invariants_zh.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
 const { display, monitor } = getSession();
-const text = $derived(page.text.runs);
+const text = $derived(page.language === "zh" ? invariantsZh : invariantsEn);
 const proof = $derived(monitor.invariants);
 const names = $derived([
   ...new Set([...checkedInvariants(display.frame), ...(proof.broken ? [proof.broken.invariant] : [])]),
