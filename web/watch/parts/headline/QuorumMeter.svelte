@@ -101,8 +101,10 @@ const capsules = $derived.by(() => {
   </svg>
   {#if stageLock.overlay.hidesQuorum || display.frame.plan.learner}
     <!-- The pips alone. A student's code may count in any way. -->
-  {:else if (short || !isPredictable(display.frame.plan)) && !fact.isJoint}
+  {:else if short && !fact.isJoint}
     <b>{page.text.quorumShort(fact.needed, fact.size)}</b>
+  {:else if !isPredictable(display.frame.plan) && !fact.isJoint}
+    <span class="words whole-sentences"><b>{page.text.quorumShort(fact.needed, fact.size)}</b></span>
   {:else}
     {#if hasShortForm}<span class="brief words whole-sentences" aria-hidden="true">
         <RichText rich={page.text.quorumHolders(fact)} />
