@@ -7,6 +7,8 @@ import { BROKEN_INVARIANTS } from "#core/cluster/verification/broken_rule_invari
 import type { InvariantName } from "#core/cluster/violation.ts";
 import { BROKEN_RULES } from "#core/cluster/broken_rules.ts";
 import { findCounterexample } from "./find.ts";
+import { reportedLogOf } from "#core/cluster/frame/reported_log.ts";
+import { SimPicture } from "#workers/browser/simulated/sim_picture.ts";
 import { galleryFile, galleryRecord, galleryRuns } from "#core/cluster/timeline/gallery/mod.ts";
 import { type ProgressRuleKey, scriptProgress } from "./progress.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
@@ -123,4 +125,15 @@ Deno.test("every rule has texts in both languages, a drawing, and a line of code
     true,
     true,
   ]);
+});
+
+Deno.test("the entries that a member has lost with its snapshot are not drawn", () => {
+  const { plan, actions } = galleryFile(galleryRecord("snapshotBeforeCut")!);
+  const run = new SimRun({ plan, actions });
+  run.advanceTo(actions.at(-1)!.atMs + 1_000);
+
+  const { members } = new SimPicture().of(run, { events: [], clock: { scale: 1, paused: true } });
+
+  assert.match(run.violation!.message, /Everything before entry 7 is lost/);
+  assert.deepEqual(members.map((member) => reportedLogOf(member) !== null), [true, false, true]);
 });

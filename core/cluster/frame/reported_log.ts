@@ -24,7 +24,8 @@ export interface ReportedLog {
 /** Null for a member that reports no entries, which does not mean that it has none. */
 export function reportedLogOf(member: HostedMember): ReportedLog | null {
   const { id, state, view } = member;
-  if (member.report?.log) return null;
+  // A log that has lost its beginning cannot be read, and its last view would show the lost entries.
+  if (member.report?.log || member.why?.kind === "startLost") return null;
   if (view === null) {
     const isEmpty = member.wiped || member.why?.kind === "notStarted";
     if (!isEmpty) return null;
