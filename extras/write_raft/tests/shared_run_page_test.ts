@@ -21,6 +21,8 @@ pageTest(
     await expect(page.locator("[data-rule-band]")).toHaveText(
       /a student’s code: their function mayVote replaces/,
     );
+    // The run opens paused, and the next frame shows that it plays.
+    await page.getByRole("button", { name: "Pause the clock" }).waitFor();
     // The test's tab cannot stream WebAssembly, so the sandbox says that it loads it whole.
     complaints.splice(
       0,
