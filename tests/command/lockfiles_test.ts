@@ -45,3 +45,15 @@ Deno.test("no lockfile names a registry", () => {
   assert.doesNotMatch(read("package-lock.json"), /"resolved": "\w+:/);
   assert.doesNotMatch(read("deno.lock"), /"tarball"/);
 });
+
+// Deno can pick the native compiler as this peer, which svelte-check refuses.
+Deno.test("under Deno, svelte-check gets the TypeScript that it gets from npm", () => {
+  const resolved = Object.keys(JSON.parse(read("deno.lock")).npm).find((id) =>
+    id.startsWith("svelte-check@")
+  )!;
+
+  assert(
+    resolved.endsWith(`_typescript@${packages["node_modules/typescript"].version}`),
+    `${resolved}: ${HOW}`,
+  );
+});

@@ -1,5 +1,7 @@
 // Turns a selection into processes. Long files get a process of their own, and quick ones share one.
 
+import { existsSync } from "node:fs";
+import { pathOf } from "#workers/command/project.js";
 import { secondsOf } from "./durations.ts";
 import { opensPages, runsPage, type Selection, startsPrograms, type TestRun, tierOf } from "./selection.ts";
 
@@ -28,6 +30,9 @@ export interface JobOptions {
   readonly rewrites?: boolean;
 }
 
+/** The native compiler is faster. Only npm installs it under the name by which svelte-check finds it. */
+const NATIVE_FLAGS = existsSync(pathOf("node_modules/@typescript/native")) ? " --tsgo --incremental" : "";
+
 const CHECKS: Readonly<Record<string, readonly Job[]>> = {
   style: [
     check("format", "fmt --check -q"),
@@ -39,10 +44,9 @@ const CHECKS: Readonly<Record<string, readonly Job[]>> = {
     check("lint of the components", "run -A tests/runner/lint_components.ts"),
   ],
   types: [
-    // --tsgo is the native compiler, which takes a fifth of the time.
     check(
       "types of the page",
-      "run -A node_modules/svelte-check/bin/svelte-check --tsconfig ./tsconfig.json --fail-on-warnings --tsgo --incremental",
+      `run -A node_modules/svelte-check/bin/svelte-check --tsconfig ./tsconfig.json --fail-on-warnings${NATIVE_FLAGS}`,
     ),
     // Of the tests, deno.json keeps only the harness: it implements the page's interfaces, and few tests run it.
     check("types of the server and the tools", "check -q"),
