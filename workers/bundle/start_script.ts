@@ -17,7 +17,8 @@ const STAT = Deno.build.os !== "linux"
   : `stat -L ${LIBC === "musl" ? "-c" : "--format"} '%s %Y %Z'`;
 
 /**
- * bin/runtime.sh defines `root`, `deno` and `can_exec`. The script's first argument is the command's name.
+ * bin/runtime.sh defines `flotilla_root`, `flotilla_deno` and `can_exec`. The script's first argument is the
+ * command's name.
  *
  * @returns null if the command always needs the launcher.
  */
@@ -28,13 +29,17 @@ export function startScript(name: string, { entry, stamps }: Manifest): string |
   const expected = Object.values(stamps).map(asStatPrints).join("\n");
   const flags = [...denoFlags(name), ...BUNDLE_FLAGS].map(quote).join(" ");
   const lines = [
-    ...execsUnless.map((pattern) => `for word; do case $word in ${pattern}) return ;; esac; done`),
-    `[ "$(cd "$root" && ${STAT} -- ${paths} 2>/dev/null)" = '${expected}' ] || return`,
-    `can_exec "$root/node_modules/@deno/${PLATFORM}/deno" ${MAJOR_MIN} ${MINOR_MIN} || return`,
+    ...execsUnless.map((pattern) =>
+      `for flotilla_word; do case $flotilla_word in ${pattern}) return ;; esac; done`
+    ),
+    `[ "$(cd "$flotilla_root" && ${STAT} -- ${paths} 2>/dev/null)" = '${expected}' ] || return`,
+    `can_exec "$flotilla_root/node_modules/@deno/${PLATFORM}/deno" ${MAJOR_MIN} ${MINOR_MIN} || return`,
     ...Object.entries(env).map(([variable, value]) => `export ${variable}=${quote(value)}`),
     ...name === "member" ? ['export FLOTILLA_MAX_FILES="$(ulimit -Hn)"'] : [],
     "shift",
-    `exec "$deno" run --preload="$root/workers/command/preload.js" ${flags} "$root"/${quote(entry)} "$@"`,
+    `exec "$flotilla_deno" run --preload="$flotilla_root/workers/command/preload.js" ${flags} "$flotilla_root"/${
+      quote(entry)
+    } "$@"`,
   ];
   // The shell reads the whole block first, so it runs no part of a file that was cut short.
   return `{\n${lines.join("\n")}\n}\n`;

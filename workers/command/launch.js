@@ -10,7 +10,7 @@ import { denoArguments, environmentOf } from "./deno_arguments.js";
 import { quote, typedCommand } from "./flags/typed_command.js";
 import { findDeno, findOnPath } from "./install/find_deno.js";
 import { requirePackages } from "./install/packages.js";
-import { isCheckout, isDeno, isTask, pathOf } from "./project.js";
+import { isDeno, isTask, pathOf } from "./project.js";
 import { hasLostParent, isUnderNpm, onEndSignal } from "./signals/end_signals.js";
 import { ignoreHangupWithoutTerminal } from "./signals/hangup.js";
 import { execScript, handleJobControl } from "./signals/job_control.js";
@@ -38,6 +38,7 @@ export async function launch(name, args, cwd) {
   const orphanSignal = name === "member" ? "SIGKILL" : "SIGTERM";
   program.env.FLOTILLA_ORPHAN_SIGNAL = orphanSignal;
   if (cwd !== undefined) process.chdir(cwd);
+  if (isTask) forgetTaskFolder();
   if (hasLostParent()) return 1;
   // As a second parent, this process would take almost as much memory as the member.
   if (isTask && name === "member") await execScript(shellScript(program));
@@ -57,6 +58,7 @@ export async function launchTask({ installs, runs, env = {}, keepsFolder }, args
   const [program = ""] = words;
   if (!isTask && isAbsolute(program)) process.env.PATH = dirname(program) + delimiter + process.env.PATH;
   if (!keepsFolder) process.chdir(pathOf(""));
+  forgetTaskFolder();
   return await runChild({ words: [...words, ...args], env }, "SIGTERM");
 }
 
@@ -71,12 +73,15 @@ export function prepare(name, args) {
   ignoreHangupWithoutTerminal();
   requirePackages("page");
   const deno = findDeno();
-  const env = { ...environmentOf(name), FLOTILLA_COMMAND: typedCommand() };
   return {
     words: [deno, "run", `--preload=${PRELOAD}`, ...denoArguments(name, deno), ...args],
-    // The package's bundles import nothing, so a package.json around the user's folder is irrelevant.
-    env: isCheckout ? env : { ...env, DENO_NO_PACKAGE_JSON: "1" },
+    env: { ...environmentOf(name), FLOTILLA_COMMAND: typedCommand() },
   };
+}
+
+/** `deno task` keeps an inherited INIT_CWD, so that of our own task would mislead one that the child starts. */
+function forgetTaskFolder() {
+  delete process.env.INIT_CWD;
 }
 
 /** A task's launcher and npm's must stay, to notice the end of their parent. Windows has no exec. */
@@ -117,8 +122,7 @@ export function shellScript({ words, env }) {
 function runChild({ words: [file = "", ...args], env }, orphanSignal) {
   const child = spawn(file, args, {
     stdio: "inherit",
-    // `deno task` keeps an inherited INIT_CWD, which would mislead a task that the child starts.
-    env: { ...process.env, ...env, INIT_CWD: undefined, DENO_NO_UPDATE_CHECK: "1" },
+    env: { DENO_NO_UPDATE_CHECK: "1", ...process.env, ...env },
   });
   const stopForwarding = onEndSignal((signal) => {
     // A terminal sends Ctrl-C to both processes.
