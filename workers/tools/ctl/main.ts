@@ -17,6 +17,7 @@ import {
 } from "#core/etcd/ctl/step.ts";
 import { CtlClient } from "./client.ts";
 import { WAIT_MS_MAX } from "../../deno/client/responses.ts";
+import { exactArguments, exactVariable } from "./exact_text.ts";
 import { ELECT_COMMAND, LOCK_COMMAND } from "./lock_commands.ts";
 import { ROLE_COMMANDS } from "./role_commands.ts";
 import { settingsReader } from "./settings.ts";
@@ -27,13 +28,13 @@ import { watchUpdates } from "./watch.ts";
 const OWN_COMMANDS = [LOCK_COMMAND, ELECT_COMMAND, ...USER_COMMANDS, ...ROLE_COMMANDS];
 
 async function main(): Promise<number> {
-  const parsed = await drive(parseEtcdctl(Deno.args, {
+  const parsed = await drive(parseEtcdctl(exactArguments(Deno.args), {
     endpoints: ["127.0.0.1:2379"],
     processes: [],
     unixSeconds: Math.floor(Date.now() / 1000),
     program: {
       name: `${FLOTILLA} ctl`,
-      variable: (name) => Deno.env.get(name),
+      variable: exactVariable,
       readInput,
       commands: OWN_COMMANDS,
     },
