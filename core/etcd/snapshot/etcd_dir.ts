@@ -220,11 +220,11 @@ function entriesAfter(index: LogIndex, written: readonly Entry[]): Entry[] | Inv
   return entries;
 }
 
-type Database = Pick<BackendState, "kv" | "applied" | "alarms" | "clusterVersion" | "downgrade" | "auth">;
+type Database = Omit<BackendState, "kind" | "members" | "removed">;
 
 /** A member that has not written to its database yet. */
 function emptyDatabase(): Database {
-  return { ...new StateMachine(), alarms: [] };
+  return { ...new StateMachine(), alarms: [], keptDeletionsAt: 0 };
 }
 
 function openDatabase(image: DiskImage, snapshotIndex: LogIndex): Database | InvalidFile {

@@ -4,7 +4,7 @@
 import type { AuthStore } from "../../member/auth/auth_store.ts";
 import { joinedCrc32c, rememberedCrc32c } from "../../base/crc32c.ts";
 import type { DiskOp } from "../../base/disk.ts";
-import type { ClusterId, MemberId } from "../../base/ids.ts";
+import type { ClusterId, MemberId, Revision } from "../../base/ids.ts";
 import type { KvStore } from "../../member/kv/kv_store.ts";
 import { Alarms } from "../../member/replication/alarms.ts";
 import { ClusterMembers } from "../../member/membership/cluster_members.ts";
@@ -38,6 +38,7 @@ export interface RestoreTarget {
 export interface RestoredState {
   readonly kv: KvStore;
   readonly auth?: AuthStore;
+  readonly keptDeletionsAt: Revision;
 }
 
 /**
@@ -45,7 +46,7 @@ export interface RestoredState {
  * state with its own id. The log is that of a new cluster after its first entries: one for each member, at
  * term 1. (clientv3/snapshot: Restore)
  */
-export function restoredDisk({ kv, auth }: RestoredState, target: RestoreTarget): DiskOp[] {
+export function restoredDisk({ kv, auth, keptDeletionsAt }: RestoredState, target: RestoreTarget): DiskOp[] {
   const members = target.members.map((member) => ({ ...member, clientUrls: [] }));
   const machine = new StateMachine({
     kv,
@@ -53,6 +54,7 @@ export function restoredDisk({ kv, auth }: RestoredState, target: RestoreTarget)
     // Alarms belong to the old members, and the new cluster must agree on its own version.
     alarms: new Alarms(),
     auth,
+    keptDeletionsAt,
     clusterVersion: null,
     applied: members.length,
   });

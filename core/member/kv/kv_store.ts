@@ -344,6 +344,13 @@ export class KvStore {
     return changesSince(this.#store.tables, revision);
   }
 
+  /** Whether `snapshot restore --bump-revision` has made this revision, which therefore has no events. */
+  isBumpedTo(revision: Revision): boolean {
+    const { log } = this.#store.tables;
+    const [[, first] = []] = log.records(log.endOf(revision - 1));
+    return first?.modRevision === revision && first.isMark;
+  }
+
   /** Begins to look for events of a watch, at `revision`. */
   beginWatch(revision: Revision): WatchReading {
     return beginReading(this.#store.tables.log.endOf(revision - 1));

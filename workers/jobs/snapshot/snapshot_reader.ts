@@ -112,8 +112,8 @@ export class SnapshotReader implements SnapshotApi {
   }
 
   disks(clusterId: ClusterId, members: readonly MemberInfo[]): readonly (readonly DiskOp[])[] {
-    const { kv } = this.#opened();
-    return members.map(({ id }) => restoredDisk({ kv }, { self: id, clusterId, members }));
+    const { kv, keptDeletionsAt } = this.#opened();
+    return members.map(({ id }) => restoredDisk({ kv, keptDeletionsAt }, { self: id, clusterId, members }));
   }
 
   #recordsOf(hex: string) {
