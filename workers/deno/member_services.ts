@@ -159,6 +159,8 @@ export class MemberServices {
       data: this.#parts.data,
       policy: pagePolicy(config, config.advertiseClientUrls),
       secret,
+      certificatesNameUsers: () => this.#parts.namesUsers && this.#parts.member.machine.auth.enabled,
+      warn: (line) => this.#parts.log.warn("embed", line),
     });
     const limits = { streamCountMax: config.maxConcurrentStreams, pings: config.recent.grpcPings };
     const noCalls = grpcHandler({ methods: new Map(), messageBytesMax: 0 });

@@ -145,7 +145,9 @@ function takesHost(rule, { method = "GET", headers, socket = {} }, policy) {
   if (rule === "any" || ("encrypted" in socket && socket.encrypted === true)) return true;
   const host = String(headers.host ?? "");
   if (rule === "own") return isOwnHost(host, listenHost);
-  if (hosts.length === 0 || hosts.includes("*") || hosts.includes(hostName(headers))) return true;
+  if (hosts.length === 0 || hosts.includes("*") || hosts.includes(hostName(headers).toLowerCase())) {
+    return true;
+  }
   const hasLocal = hosts.includes(LOCAL);
   if (!hasLocal && rule !== "peer") return false;
   // A browser names its host in every request, and its origin in all but GET and HEAD.

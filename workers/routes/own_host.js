@@ -26,5 +26,5 @@ export function isOwnHost(header, listenHost) {
  * @param {readonly string[]} origins --cors; `local` stands for the pages that this machine serves on loopback
  */
 export function isListedOrigin(origin, origins) {
-  return origins.includes(origin) || (origins.includes(LOCAL) && LOOPBACK_ORIGIN.test(origin));
+  return origins.includes(origin.toLowerCase()) || (origins.includes(LOCAL) && LOOPBACK_ORIGIN.test(origin));
 }

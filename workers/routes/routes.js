@@ -17,7 +17,7 @@ export const ROUTES = {
   /** --listen-client-urls. gRPC shares the port; a page cannot send it without a preflight. */
   client: routes([
     // name       path                          methods            hosts          origins
-    ["preflight", /^/,                          "OPTIONS",         "whitelisted", "any"],
+    ["preflight", /^/,                          "OPTIONS",         "whitelisted", "cors"],
     ["gateway",   /^\/v3(alpha|beta)?\//,       "POST",            "whitelisted", "cors"],
     ["v2",        V2_KEYS,                      "HEAD GET PUT DELETE",
                                                                    "whitelisted", "cors"],
@@ -60,8 +60,7 @@ export const ROUTES = {
     ["endpoints", "/v2/config/local/proxy",     "GET",             "whitelisted", "cors"],
     ["relay",     /^\/(metrics|version)$/,      READ,              "monitor",     "any"],
     ["relay",     HEALTH,                       READ,              "monitor",     "any"],
-    ["relay",     /^/,                          "OPTIONS",         "whitelisted", "any"],
-    ["relay",     /^/,                          "GET HEAD POST PUT DELETE",
+    ["relay",     /^/,                          "GET HEAD POST PUT DELETE OPTIONS",
                                                                    "whitelisted", "cors"],
   ]),
   /** `grpc-proxy`, beside gRPC. */

@@ -21,6 +21,7 @@ import {
 } from "./flag_table.ts";
 import { mayBeProxy, readStartFlags } from "./start_flags.ts";
 import { integerOf, integerOfYaml } from "./integer.ts";
+import { readPageLists } from "./page_lists.ts";
 import { readRecentConfig, type RecentConfig } from "./recent_config.ts";
 import { durationOfNumber } from "./duration.ts";
 import { givenRelease, readSnapshotCount } from "./release_flag.ts";
@@ -192,10 +193,7 @@ function buildConfig(reader: FlagReader, release: ReleaseName, warnings: readonl
     quotaBackendBytes: quotaBytes(reader),
     autoCompaction: readAutoCompaction(reader),
     jsonGateway: reader.boolean("enable-grpc-gateway"),
-    /** Origins that may use the HTTP API from a page. workers/routes/admit.js explains both lists. */
-    corsOrigins: reader.list("cors"),
-    /** Host names that HTTP requests without TLS may name. */
-    hostWhitelist: reader.list("host-whitelist"),
+    ...readPageLists((flag) => reader.list(flag)),
     recent,
     /** Whether the member serves its live trace at /flotilla/trace. */
     traceServed: reader.boolean("experimental-flotilla-trace"),

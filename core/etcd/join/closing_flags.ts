@@ -58,7 +58,7 @@ function hasTlsOrSocketUrl(urls: string): boolean {
 
 /** Whether a list of origins or hosts leaves out some that the default admits. */
 function isNarrowList(list: string): boolean {
-  return !itemsOf(list).some((item) => item === "*" || item === "local");
+  return !itemsOf(list).some((item) => item === "*" || item.toLowerCase() === "local");
 }
 
 function itemsOf(list: string): string[] {

@@ -72,8 +72,12 @@ export class JsonGateway {
     return this.#options.bodyBytesMax;
   }
 
+  get isServed(): boolean {
+    return this.#options.isServed;
+  }
+
   serves(pathname: string): boolean {
-    return this.#options.isServed && rpcPathOf(pathname) !== null;
+    return this.isServed && rpcPathOf(pathname) !== null;
   }
 
   answer({ path: pathname, request, response, fail }: HttpExchange): void {

@@ -167,8 +167,12 @@ export function refusalOfFile(path: string, flag: string, why: string): Refusal 
   return refusalFor(REFUSE.badFile(path, flag, why), REFUSE.namePem());
 }
 
-/** The common name of the other side's verified certificate. */
-export function commonNameOf(socket: net.Socket): string | null {
+/**
+ * The common name of the other side's verified certificate.
+ * @param own a connection, or the socket of a request over HTTP/2 or a WebSocket, which names the connection below.
+ */
+export function commonNameOf(own: net.Socket & { readonly connection?: net.Socket }): string | null {
+  const socket = own.connection ?? own;
   if (!(socket instanceof tls.TLSSocket) || !socket.authorized) return null;
   const name = socket.getPeerCertificate().subject?.CN as unknown;
   return typeof name === "string" && name !== "" ? name : null;

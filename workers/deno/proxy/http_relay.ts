@@ -15,7 +15,7 @@ import { readBody } from "../net/read_body.ts";
 import { CHUNK_BYTES_MAX, WholeLines } from "../net/whole_lines.ts";
 import type { Log } from "../process/log.ts";
 import { type Exchange, httpListener } from "../net/http_listener.ts";
-import { allowOrigin } from "../net/page_policy.ts";
+import { allowOrigin, refusalLog } from "../net/page_policy.ts";
 import type { Policy } from "#workers/routes/admit.js";
 import { isListedOrigin, LOCAL } from "#workers/routes/own_host.js";
 import { ROUTES } from "#workers/routes/routes.js";
@@ -60,6 +60,7 @@ export function createHttpRelay(options: HttpRelayOptions): http.Server {
   const upstream: Upstream = { agents, requests: new Map(), policy: options.policy };
   const server = httpListener(ROUTES.proxy, (exchange) => relay(exchange, upstream, options), {
     policy: () => options.policy,
+    onRefused: refusalLog((line) => options.log.warn("httpproxy", line)),
   });
   server.on("close", () => {
     for (const [forward, response] of upstream.requests) {

@@ -4,7 +4,6 @@
 
 import { Buffer } from "node:buffer";
 import type http from "node:http";
-import type net from "node:net";
 import { type ApiHost, toClientHeaders } from "../api/api_host.ts";
 import { placeholderHash } from "../credentials/password_checker.ts";
 import type { Passwords } from "../credentials/passwords.ts";
@@ -58,7 +57,7 @@ export class V2Access {
   async #userOf({ headers, socket }: http.IncomingMessage): Promise<V2User | null> {
     const { users, passwords, bcryptCost, namesUsers } = this.#parts;
     if (headers.authorization === undefined) {
-      const name = namesUsers ? commonNameOf(connectionOf(socket)) : null;
+      const name = namesUsers ? commonNameOf(socket) : null;
       return name === null ? null : users.user(name);
     }
     const login = readLogin(headers.authorization);
@@ -86,11 +85,6 @@ export class V2Access {
       });
     });
   }
-}
-
-/** The connection below a request over HTTP/2, or the request's own. */
-function connectionOf(socket: net.Socket & { readonly connection?: net.Socket }): net.Socket {
-  return socket.connection ?? socket;
 }
 
 function readLogin(authorization: string): { readonly name: string; readonly password: string } | null {

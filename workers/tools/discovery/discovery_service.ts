@@ -14,7 +14,7 @@ import type { Log } from "../../deno/process/log.ts";
 import { systemAuthorities } from "../../deno/credentials/tls_files.ts";
 import { describeRefusal, V2Client } from "../../deno/discovery/v2_client.ts";
 import { httpListener } from "../../deno/net/http_listener.ts";
-import { type PageFlags, pagePolicy } from "../../deno/net/page_policy.ts";
+import { type PageFlags, pagePolicy, refusalLog } from "../../deno/net/page_policy.ts";
 import { ROUTES } from "#workers/routes/routes.js";
 
 export interface DiscoveryServiceOptions extends PageFlags {
@@ -61,7 +61,7 @@ export function createDiscoveryService(options: DiscoveryServiceOptions): http.S
     }
     request.resume();
     return name === "new" ? makeToken(query, pool, hostUrl, response, log) : respondHealth(pool, response);
-  }, { policy: () => policy });
+  }, { policy: () => policy, onRefused: refusalLog((line) => log.warn("discovery", line)) });
   // A member that waits for others keeps its request open all the time.
   server.requestTimeout = 0;
   return server;

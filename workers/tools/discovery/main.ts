@@ -4,6 +4,7 @@
 //   curl http://127.0.0.1:8087/new?size=3
 
 import process from "node:process";
+import { readPageLists } from "#core/etcd/flags/page_lists.ts";
 import { parseUrl } from "#core/etcd/flags/urls.ts";
 import { createDiscoveryService } from "./discovery_service.ts";
 import { listenOn } from "../../deno/net/listen.ts";
@@ -36,16 +37,12 @@ async function main(flags: SubcommandFlags): Promise<number> {
   if ("why" in etcdUrls) return fail(etcdUrls.why, 2);
   const address = parseUrl(`http://${addr}`);
   if ("why" in address) return fail(`--addr: ${address.why}; write it as 127.0.0.1:8087`, 2);
+  const { pageListMistakes, ...pageFlags } = readPageLists(list);
+  if (pageListMistakes.length > 0) return fail(pageListMistakes.map(({ text }) => text).join("; "), 2);
   const hostUrl = host === "" ? address.url : host;
 
   const log = new Log("info");
-  const server = createDiscoveryService({
-    etcdUrls,
-    hostUrl,
-    log,
-    corsOrigins: list("cors"),
-    hostWhitelist: list("host-whitelist"),
-  });
+  const server = createDiscoveryService({ etcdUrls, hostUrl, log, ...pageFlags });
   const error = await listenOn(server, { endpoint: address, flag: "addr" });
   if (error !== null) return fail(`${error.message}; ${error.remedy}`, 1);
   log.info("discovery", `discovery serving on ${addr}, tokens in [${etcdUrls.join(" ")}]`);
