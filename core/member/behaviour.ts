@@ -9,13 +9,14 @@
 //   4   Watch responses are packed by stricter rules, and watches survive a compaction. Reads retry at a new leader.
 //   5   A member catches up before it judges a membership change. The watches' budget counts each change once.
 //   6   A membership change is judged by facts of one term. A compaction keeps the deletions of its revision.
+//   7   A member without a leader ends streams and fails renewals when etcd does, and with its errors.
 //
 // CONTRIBUTING.md shows how to add one.
 
 import { FROZEN_BEHAVIOURS, type FrozenBehaviour } from "./frozen_behaviours.ts";
 
 /** The newest behaviour. */
-export const BEHAVIOUR = 6;
+export const BEHAVIOUR = 7;
 
 /** Each fix, with the first behaviour that has it. */
 const FIXES = {
@@ -74,6 +75,10 @@ const FIXES = {
   judgesWithinTerm: 6,
   /** A compaction keeps the deletions of its own revision at every cluster version, and not only from 3.5 on. */
   keepsDeletions: 6,
+  /** Streams that require a leader end at the third check without one, and not after three whole timeouts. */
+  checksLeaderPeriodically: 7,
+  /** A lease query that times out at a member without a leader fails with "no leader". */
+  namesMissingLeader: 7,
 } as const;
 
 export type Fix = keyof typeof FIXES;

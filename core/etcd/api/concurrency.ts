@@ -31,9 +31,9 @@ export function* grantSession(): RecipePart<LeaseId> {
 
 /**
  * Waits until no key under the prefix is older than the one created at `revision`. (waitDeletes)
- * @returns the answer of the last read; null when the watch was lost.
+ * @returns false when the watch was lost.
  */
-export function* waitForTurn(prefix: Uint8Array, revision: Revision): RecipePart<MemberAnswer | null> {
+export function* waitForTurn(prefix: Uint8Array, revision: Revision): RecipePart<boolean> {
   const justBefore: RangeRequest = {
     ...firstCreated(prefix),
     sortOrder: "descend",
@@ -41,16 +41,27 @@ export function* waitForTurn(prefix: Uint8Array, revision: Revision): RecipePart
   };
   for (;;) {
     const answer = yield* ask(justBefore);
-    const { kvs, revision: startRevision } = resultOf(answer, "range");
-    if (!kvs[0]) return answer;
+    const { kvs, revision: readRevision } = resultOf(answer, "range");
+    if (!kvs[0]) return true;
     // Each owner watches only the key before its own, so that a deletion wakes one owner and not all.
-    yield { kind: "watch", key: kvs[0].key, rangeEnd: EMPTY_BYTES, startRevision };
+    yield { kind: "watch", key: kvs[0].key, rangeEnd: EMPTY_BYTES, startRevision: readRevision + 1 };
     for (let isGone = false; !isGone;) {
       const update = yield* nextEvents();
-      if (!update) return null;
+      if (!update) return false;
       isGone = update.events.some((event) => event.kind === "delete");
     }
   }
+}
+
+/**
+ * Reads an owner's key after its wait. A lease that has expired meanwhile has taken the key with it, and the
+ * owners behind it no longer wait for it.
+ * @returns null if the key that was created at `revision` is gone.
+ */
+export function* confirmTurn(key: Uint8Array, revision: Revision): RecipePart<MemberAnswer | null> {
+  const answer = yield* ask(rangeRequest({ key }));
+  const [own] = resultOf(answer, "range").kvs;
+  return own?.createRevision === revision ? answer : null;
 }
 
 /** All keys of a lock or election begin with its name and a slash. */

@@ -23,6 +23,7 @@ import { keyValueToWire, type WireHeader } from "../../member/wire/kv_messages.t
 import type { CallMethod } from "../../member/wire/rpc.ts";
 import { headerOf, type MemberAnswer, resultOf } from "./answers.ts";
 import {
+  confirmTurn,
   firstCreated,
   firstOf,
   grantSession,
@@ -82,6 +83,8 @@ export function* campaign(name: Uint8Array, givenLease: LeaseId, value: Uint8Arr
   }
   yield { kind: "undoBy", whenCancelled: leaveQueue, whenFailed: null };
   if (!(yield* waitForTurn(prefix, leadership.revision))) return LOST_WATCH;
+  // etcd lacks this check, and tells a candidate whose lease has expired that it leads.
+  if (!(yield* confirmTurn(key, leadership.revision))) return NOT_LEADER;
   const rev = BigInt(leadership.revision);
   yield {
     kind: "send",
@@ -127,7 +130,7 @@ export function* observe(name: Uint8Array): Recipe<LeaderFields> {
     const present = resultOf(answer, "range").kvs[0];
     const found = present
       ? { kv: present, header: headerOf(answer) }
-      : yield* waitForLeader(prefix, resultOf(answer, "range").revision);
+      : yield* waitForLeader(prefix, resultOf(answer, "range").revision + 1);
     if (!found) return null;
     const { kv, header } = found;
     yield { kind: "send", fields: { header, kv: keyValueToWire(kv) } };

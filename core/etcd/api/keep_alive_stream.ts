@@ -24,7 +24,7 @@ const IN_FLIGHT_COUNT_MAX = 512;
 
 export const LEASE_KEEP_ALIVE: CallMethod<MemberCall> = call(
   Lease.method.leaseKeepAlive,
-  ({ member }: MemberCall, reply) => {
+  ({ member, requireLeader }: MemberCall, reply) => {
     /** Keep-alives that have not been submitted to the member yet. */
     const waiting = new Queue<LeaseId>();
     /**
@@ -43,7 +43,8 @@ export const LEASE_KEEP_ALIVE: CallMethod<MemberCall> = call(
     const ask = (id: LeaseId) => {
       const asked = { requestId: 0, response: null as ClientResponse | null };
       inFlight.push(asked);
-      asked.requestId = member.request({ kind: "leaseKeepAlive", id }, (response) => {
+      const renewal = { kind: "leaseKeepAlive", id, ...(requireLeader && { requireLeader }) } as const;
+      asked.requestId = member.request(renewal, (response) => {
         asked.response = response;
         respondInOrder();
       });

@@ -1,6 +1,7 @@
 // The Lock service. The first in the queue holds the lock. (clientv3/concurrency/mutex.go, api/v3lock)
 
 import type { MessageInitShape } from "@bufbuild/protobuf";
+import { otherError } from "../../base/etcd_error.ts";
 import {
   compare,
   deleteRangeRequest,
@@ -14,6 +15,7 @@ import { leaseFromWire } from "../../member/wire/integers.ts";
 import type { CallMethod } from "../../member/wire/rpc.ts";
 import { headerOf, resultOf } from "./answers.ts";
 import {
+  confirmTurn,
   firstCreated,
   firstOf,
   grantSession,
@@ -24,6 +26,8 @@ import {
 } from "./concurrency.ts";
 import type { MemberCall } from "./member_port.ts";
 import { ask, type Recipe, recipeCall } from "./recipe.ts";
+
+const SESSION_EXPIRED = otherError("mutex: session is expired");
 
 export const LOCK_CALLS: readonly CallMethod<MemberCall>[] = [
   recipeCall(Lock.method.lock, ({ name, lease }) => lock(name, leaseFromWire(lease))),
@@ -52,8 +56,9 @@ export function* lock(
   }
   const leaveQueue = deleteRangeRequest({ key });
   yield { kind: "undoBy", whenCancelled: leaveQueue, whenFailed: leaveQueue };
-  const acquired = yield* waitForTurn(prefix, ownRevision);
-  if (!acquired) return LOST_WATCH;
+  if (!(yield* waitForTurn(prefix, ownRevision))) return LOST_WATCH;
+  const acquired = yield* confirmTurn(key, ownRevision);
+  if (!acquired) return SESSION_EXPIRED;
   yield { kind: "send", fields: { header: headerOf(acquired), key } };
   return null;
 }

@@ -23,9 +23,9 @@ import { WatchIds } from "./watch_ids.ts";
 
 export const WATCH: CallMethod<MemberCall> = call(
   Watch.method.watch,
-  ({ member, requireLeader }: MemberCall, reply) => {
+  ({ member }: MemberCall, reply) => {
     const ids = new WatchIds();
-    const requestId = member.request({ kind: "watch", requireLeader }, (response) => {
+    const requestId = member.request({ kind: "watch", requireLeader: false }, (response) => {
       if (isEtcdError(response)) reply.end(response);
       else sendResponse(reply, response, ids);
     });

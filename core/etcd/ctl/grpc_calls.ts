@@ -34,6 +34,8 @@ export interface WireCall<Answer = MemberAnswer> {
   readonly message: Uint8Array;
   /** The client keeps its side of the call open. */
   readonly isStream: boolean;
+  /** The call ends if its member loses its leader. */
+  readonly requireLeader?: boolean;
   /** @throws Error if the bytes are not such a response. */
   read(response: Uint8Array): Answer;
 }
@@ -67,7 +69,10 @@ export function callOf(request: ClientRequest): WireCall {
     case "leaseRevoke":
       return wireCall(lease.leaseRevoke, { ID: leaseToWire(request.id) }, read.revoked);
     case "leaseKeepAlive":
-      return wireCall(lease.leaseKeepAlive, { ID: leaseToWire(request.id) }, read.renewed);
+      return {
+        ...wireCall(lease.leaseKeepAlive, { ID: leaseToWire(request.id) }, read.renewed),
+        requireLeader: request.requireLeader,
+      };
     case "leaseTimeToLive":
       return wireCall(lease.leaseTimeToLive, { ...request, ID: leaseToWire(request.id) }, read.timeToLive);
     case "leaseLeases":

@@ -1,11 +1,13 @@
 // The etcdctl commands lease grant, revoke, timetolive, list and keep-alive.
 
 import { fromUtf8 } from "../../base/bytes.ts";
+import type { EtcdError } from "../../base/etcd_error.ts";
 import type { LeaseId } from "../../member/kv/requests.ts";
 import { int64ToId, saturate } from "../../member/wire/integers.ts";
-import { headerOf, type MemberAnswer } from "../api/answers.ts";
+import { headerOf, type MemberAnswer, resultOf } from "../api/answers.ts";
 import { badArgs, bool, type CtlCall, type CtlCommand, isSet, printAs, sendRequest } from "./call.ts";
 import { type GoJson, goJson, parseInteger } from "./go_text.ts";
+import { renew, type Renewed } from "./lease_renewal.ts";
 import { field, headerJson, headerLines, leaseNumber } from "./printing.ts";
 import { CtlFailure, type CtlRun, EXIT, print } from "./step.ts";
 
@@ -106,26 +108,48 @@ export const LEASE_COMMANDS: readonly CtlCommand[] = [
     flags: [bool("once", "renew it once and end")],
     *run(call) {
       const id = leaseArg(call, "lease keep-alive command needs lease ID as argument");
-      const once = isSet(call, "once");
-      const connectionFailure = (message: string) => new CtlFailure(message, EXIT.badConnection);
-      for (;;) {
-        const request = { kind: "leaseKeepAlive", id } as const;
-        const { answer, result } = yield* sendRequest(call, request, "leaseKeepAlive", connectionFailure);
-        if (result.ttl <= 0) {
-          if (once) throw connectionFailure("etcdserver: requested lease not found");
-          return yield* print(`lease ${id} expired or revoked.`);
-        }
-        yield* printLease(call, answer, {
-          plain: [`lease ${id} keepalived with TTL(${result.ttl})`],
-          json: { ID: leaseNumber(id), TTL: result.ttl },
-          lines: [field("ID", leaseNumber(id)), field("TTL", result.ttl)],
-        });
-        if (once) return;
-        yield { kind: "wait", ms: (result.ttl * 1000) / RENEWALS_PER_LIFE };
-      }
+      const request = { kind: "leaseKeepAlive", id } as const;
+      const { answer, result } = yield* sendRequest(call, request, "leaseKeepAlive", connectionFailure);
+      if (!isSet(call, "once")) return yield* keepAlive(call, answer);
+      if (result.ttl <= 0) throw connectionFailure("etcdserver: requested lease not found");
+      yield* printRenewal(call, answer);
     },
   },
 ];
+
+/** @param first the response to the first renewal. */
+function* keepAlive(call: CtlCall, first: MemberAnswer): CtlRun<void> {
+  const { id } = resultOf(first, "leaseKeepAlive");
+  let last: Renewed | null = { kind: "renewed", answer: first, endpoints: call.endpoints };
+  while (last !== null) {
+    const lifeMs: number = 1000 * resultOf(last.answer, "leaseKeepAlive").ttl;
+    if (lifeMs <= 0) break;
+    yield* printRenewal(call, last.answer);
+    const pauseMs = lifeMs / RENEWALS_PER_LIFE;
+    yield { kind: "wait", ms: pauseMs };
+    const next: Renewed | EtcdError | null = yield* renew({
+      id,
+      endpoints: last.endpoints,
+      leftMs: lifeMs - pauseMs,
+    });
+    if (next?.kind === "error") throw connectionFailure(next.message);
+    last = next;
+  }
+  yield* print(`lease ${id} expired or revoked.`);
+}
+
+function printRenewal(call: CtlCall, answer: MemberAnswer): CtlRun<void> {
+  const { id, ttl } = resultOf(answer, "leaseKeepAlive");
+  return printLease(call, answer, {
+    plain: [`lease ${id} keepalived with TTL(${ttl})`],
+    json: { ID: leaseNumber(id), TTL: ttl },
+    lines: [field("ID", leaseNumber(id)), field("TTL", ttl)],
+  });
+}
+
+function connectionFailure(message: string): CtlFailure {
+  return new CtlFailure(message, EXIT.badConnection);
+}
 
 interface LeaseText {
   readonly plain: readonly string[];

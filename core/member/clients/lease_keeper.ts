@@ -93,6 +93,10 @@ export class LeaseKeeper {
     return this.#state.leads;
   }
 
+  leadsIn(term: Term): boolean {
+    return this.#state.leads && this.#state.term === term;
+  }
+
   /** When each lease ends. */
   get times(): LeaseTimes {
     return this.#times;
@@ -104,7 +108,7 @@ export class LeaseKeeper {
    * deadlines at that point would renew leases that the log is about to revoke.
    */
   promote(leases: readonly Lease[], tick: number, term: Term): void {
-    if (this.#state.leads && this.#state.term === term) return;
+    if (this.leadsIn(term)) return;
     this.demote();
     this.#state.leads = true;
     this.#state.term = term;

@@ -39,8 +39,8 @@ export const NO_WATCH_ID: WatchId = -1;
 
 /** Changes that one step looks at for watches: a few milliseconds. */
 const STEP_CHANGES = 4_096;
-/** A stream that requires a leader ends after this many election timeouts without one. */
-const LEADERLESS_ELECTIONS_MAX = 3;
+/** A stream that requires a leader ends after this many checks without one, an election timeout apart. */
+const LEADERLESS_CHECKS_MAX = 3;
 
 export interface WatchServerOptions {
   readonly electionTicks: number;
@@ -54,6 +54,7 @@ export interface WatchServerOptions {
   readonly seeksWatchedKeys: boolean;
   readonly keepsWatchedHistory: boolean;
   readonly keepsChangesOnce: boolean;
+  readonly checksLeaderPeriodically: boolean;
   /** See `WatchStep`. */
   readonly hasWholeCompactRevision?: () => boolean;
 }
@@ -195,13 +196,22 @@ export class WatchServer {
   tick(hasLeader: boolean, store: KvStore): void {
     this.#state.tick += 1;
     this.#state.leaderlessTicks = hasLeader ? 0 : this.#state.leaderlessTicks + 1;
-    if (this.#state.leaderlessTicks >= LEADERLESS_ELECTIONS_MAX * this.#options.electionTicks) {
-      this.#endLeaderlessStreams();
-    }
+    if (this.isLeaderLost) this.#endLeaderlessStreams();
     for (const [requestId, stream] of this.#state.streams) {
       const ticks = this.#state.tick - stream.openedAtTick;
       if (ticks % this.#options.progressTicks === 0) this.#reportProgress(requestId, stream, store);
     }
+  }
+
+  /**
+   * Whether the clients that require a leader are sent away at this tick. The third check comes two to three
+   * election timeouts after the leader has gone, so an ordinary election ends no stream. (v3rpc: monitorLeader)
+   */
+  get isLeaderLost(): boolean {
+    const { electionTicks, checksLeaderPeriodically } = this.#options;
+    const { tick, leaderlessTicks } = this.#state;
+    if (!checksLeaderPeriodically) return leaderlessTicks >= LEADERLESS_CHECKS_MAX * electionTicks;
+    return tick % electionTicks === 0 && leaderlessTicks > (LEADERLESS_CHECKS_MAX - 1) * electionTicks;
   }
 
   /** Whether a client has room for events that `serve` has not read yet. */

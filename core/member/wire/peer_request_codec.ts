@@ -20,7 +20,8 @@ import { asObject, type MemberInfo } from "./member_context.ts";
 
 /** Requests of clients that only a leader can answer. */
 export type ForwardedRequest =
-  | { readonly kind: "leaseKeepAlive"; readonly id: LeaseId }
+  /** With `requireLeader`, it fails once the client's member has lost its leader. The leader ignores that field. */
+  | { readonly kind: "leaseKeepAlive"; readonly id: LeaseId; readonly requireLeader?: true }
   | { readonly kind: "leaseTimeToLive"; readonly id: LeaseId; readonly keys: boolean }
   | { readonly kind: "memberPromote"; readonly member: MemberId }
   /**

@@ -5,7 +5,12 @@ import { ETCD_ERRORS, type EtcdError, isEtcdError, otherError } from "#core/base
 import type { Credentials } from "#core/member/auth/requests.ts";
 import type { DecodedRequest, EtcdMethod, PasswordRequest } from "#core/etcd/api/unary_method.ts";
 import type { Steps } from "#core/base/steps.ts";
-import { ETCD_CALLS, type EtcdCall, withCredentials } from "#core/etcd/api/stream_services.ts";
+import {
+  ETCD_CALLS,
+  type EtcdCall,
+  openMemberCall,
+  withCredentials,
+} from "#core/etcd/api/stream_services.ts";
 import { refusalAtLearner } from "#core/etcd/api/services.ts";
 import { isQuorumQuery } from "#core/member/clients/request_kinds.ts";
 import type { MemberDriver } from "#core/member/driver.ts";
@@ -143,8 +148,8 @@ export class ApiHost {
     // Since 3.5, learners serve snapshots, so that backups put no load on voters.
     const isBackup = call.path === pathOf(Maintenance.method.snapshot) && this.release !== "3.4";
     if (this.#member.isLearner && !isBackup) return ETCD_ERRORS.notSupportedForLearner;
-    return this.#refusalWithoutLeader(requireLeader) ??
-      call.open({ member: withCredentials(this.driver, this.#verified(credentials)), requireLeader }, sink);
+    const member = withCredentials(this.driver, this.#verified(credentials));
+    return this.#refusalWithoutLeader(requireLeader) ?? openMemberCall(call, { member, requireLeader }, sink);
   }
 
   /** Call this when the member stops. */

@@ -38,6 +38,9 @@ export interface UnaryOptions {
   readonly metadata?: readonly Header[];
 }
 
+/** The header of etcd's `WithRequireLeader`. */
+export const REQUIRE_LEADER: Header = ["hasleader", "true"];
+
 const DIAL_MS_MAX = 2_000;
 /** Larger responses are aborted. No unary response comes near it. */
 const MESSAGE_BYTES_MAX = 512 * 1024 * 1024;

@@ -4,7 +4,7 @@ import { type EtcdError, otherError } from "#core/base/etcd_error.ts";
 import { errorText } from "#core/base/refusal.ts";
 import type { WireCall } from "#core/etcd/ctl/grpc_calls.ts";
 import { DEADLINE } from "#core/etcd/ctl/step.ts";
-import type { GrpcCall, GrpcChannel } from "./grpc_channel.ts";
+import { type GrpcCall, type GrpcChannel, REQUIRE_LEADER } from "./grpc_channel.ts";
 import type { Header } from "../http2/header_map.ts";
 
 /** The end of a call is an error, whose code may be "ok". */
@@ -22,7 +22,7 @@ export class Responses<Answer> {
 
   constructor(
     channel: GrpcChannel,
-    { path, message, read, isStream }: WireCall<Answer>,
+    { path, message, read, isStream, requireLeader }: WireCall<Answer>,
     metadata: readonly Header[] = [],
   ) {
     this.#call = channel.open(path, {
@@ -34,7 +34,7 @@ export class Responses<Answer> {
         }
       },
       onStatus: (code, why) => this.#push(otherError(why, code)),
-    }, metadata);
+    }, requireLeader ? [...metadata, REQUIRE_LEADER] : metadata);
     this.#call.send(message);
     if (!isStream) this.#call.end();
   }

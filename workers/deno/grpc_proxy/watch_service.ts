@@ -19,7 +19,8 @@ import {
 import { call, type CallHandler, type CallReply, pathOf } from "#core/member/wire/rpc.ts";
 import type { GrpcChannel } from "../client/grpc_channel.ts";
 import type { StreamMethod } from "../grpc/grpc_stream.ts";
-import { forwardedHeaders, type Metadata } from "./forwarded_headers.ts";
+import { forwardedHeaders, type Metadata, requiresLeader } from "./forwarded_headers.ts";
+import { IdleStreams } from "./idle_streams.ts";
 import type { Namespace } from "./namespace.ts";
 import { SharedWatch, type WatchListener, WHOLE_STREAM } from "./shared_watch.ts";
 import { EventEncoder } from "./watch_encoding.ts";
@@ -37,6 +38,7 @@ export class WatchService {
   readonly #channel: GrpcChannel;
   readonly namespace: Namespace;
   readonly encoder: EventEncoder;
+  readonly idle: IdleStreams;
   /** By token and keys. */
   readonly #shared = new Map<string, Set<SharedWatch>>();
 
@@ -44,6 +46,7 @@ export class WatchService {
     this.#channel = channel;
     this.namespace = namespace;
     this.encoder = new EventEncoder(namespace);
+    this.idle = new IdleStreams(channel);
   }
 
   /** The method for the gRPC server, with its path. */
@@ -68,7 +71,7 @@ export class WatchService {
     const { startRevision } = listener;
     const fresh: SharedWatch = new SharedWatch({ key: keys.key, rangeEnd: keys.rangeEnd, startRevision }, {
       open: (upstream) => this.#channel.open(PATH, upstream, headers),
-      isImpatient: metadata.get("hasleader") === "true",
+      isImpatient: requiresLeader(metadata),
       onOver: () => {
         alike.delete(fresh);
         if (alike.size === 0 && this.#shared.get(name) === alike) this.#shared.delete(name);
@@ -101,6 +104,7 @@ class WatchClient implements CallHandler<WatchRequest> {
     this.#service = service;
     this.#metadata = metadata;
     this.#reply = reply;
+    this.#noteIfIdle();
   }
 
   take(message: WatchRequest): void {
@@ -122,7 +126,7 @@ class WatchClient implements CallHandler<WatchRequest> {
       case "cancelRequest": {
         const watch = this.#watches.get(requestUnion.value.watchId);
         if (watch === undefined) return;
-        this.#watches.delete(watch.id);
+        this.forget(watch);
         watch.leave();
         return this.send({ header: watch.header!, watchId: watch.id, canceled: true });
       }
@@ -139,6 +143,7 @@ class WatchClient implements CallHandler<WatchRequest> {
   cancel(): void {
     for (const watch of this.#watches.values()) watch.leave();
     this.#watches.clear();
+    this.#service.idle.delete(this);
   }
 
   ackResponses(count: number): void {
@@ -180,7 +185,11 @@ class WatchClient implements CallHandler<WatchRequest> {
   }
 
   forget(watch: ClientWatch): void {
-    this.#watches.delete(watch.id);
+    if (this.#watches.delete(watch.id)) this.#noteIfIdle();
+  }
+
+  #noteIfIdle(): void {
+    if (this.#watches.size === 0 && requiresLeader(this.#metadata)) this.#service.idle.add(this);
   }
 
   #create(request: WatchCreateRequest): void {
@@ -193,6 +202,7 @@ class WatchClient implements CallHandler<WatchRequest> {
     while (this.#watches.has(id)) id += 1n;
     const watch = new ClientWatch(this, { id, request, encoder: this.#service.encoder });
     this.#watches.set(id, watch);
+    this.#service.idle.delete(this);
     this.join(watch, request);
   }
 

@@ -72,7 +72,8 @@ export class Session {
     const wait = (ms: number) => sleep(Math.max(0, Math.min(ms, WAIT_MS_MAX)), null);
     for (let pauseMs = lifeMs / RENEWALS_PER_LIFE; performance.now() < askedMs + lifeMs;) {
       await wait(pauseMs);
-      const nowMs = performance.now(), renewal = this.ask({ kind: "leaseKeepAlive", id }).catch(() => null);
+      const nowMs = performance.now();
+      const renewal = this.ask({ kind: "leaseKeepAlive", id, requireLeader: true }).catch(() => null);
       const answer = await Promise.race([renewal, wait(askedMs + lifeMs - nowMs)]);
       if (answer !== null && resultOf(answer, "leaseKeepAlive").ttl <= 0) return;
       if (answer !== null) askedMs = nowMs;

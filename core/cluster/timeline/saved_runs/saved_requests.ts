@@ -92,7 +92,7 @@ export const SAVED_REQUESTS: FieldsByKind<ClientRequest> = {
 
   leaseGrant: { id: LEASE_ID, ttl: INT64 },
   leaseRevoke: { id: LEASE_ID },
-  leaseKeepAlive: { id: LEASE_ID },
+  leaseKeepAlive: { id: LEASE_ID, requireLeader: v.optional(v.literal(true)) },
   leaseTimeToLive: { id: LEASE_ID, keys: v.boolean() },
   leaseLeases: {},
 
