@@ -75,7 +75,7 @@ export function changeDetails(confChange: ConfChange): EntryDetails | null {
   return isLearner ? { kind: "addLearner", member, joinMark: joinMark(peerUrls) } : { kind: "add", member };
 }
 
-function firstWrittenKey(operation: RequestOp): Uint8Array | null {
+export function firstWrittenKey(operation: RequestOp): Uint8Array | null {
   if (operation.kind === "range") return null;
   if (operation.kind !== "txn") return operation.key;
   for (const inner of [...operation.success, ...operation.failure]) {

@@ -2,7 +2,8 @@
 // disconnects. It costs nothing without a reader.
 //
 // Readers do not log in. With --experimental-flotilla-trace and authentication, they get labels without keys
-// and values. Without the flag, they get nothing while authentication is on.
+// and values. Without the flag, they get nothing while authentication is on. No reader gets a value that a
+// compaction has removed.
 //
 // A slow reader gets fewer lines, with the number of missed ones. Nothing is stored for it. A reader that
 // receives nothing for a while is disconnected.
@@ -17,6 +18,7 @@ import type { Member } from "#core/member/member.ts";
 import { type MemberId, shortId } from "#core/base/ids.ts";
 import type { Link } from "#core/etcd/link_faults.ts";
 import { InjectedFaults } from "../peer/injected_faults.ts";
+import { shownCells } from "./trace_cells.ts";
 
 export const TRACE_PATH = "/flotilla/trace";
 const BEAT_MS = 100;
@@ -112,7 +114,7 @@ export class TraceStream {
     const view = this.#member.view({ hashed: false });
     // An entry that is not applied yet may follow one that turns authentication on.
     const shownIndex = this.#member.machine.auth.enabled ? 0 : this.#isByDefault ? view.applied : Infinity;
-    const log = withJoinLeases(view.log).map((cell) => cell.index > shownIndex ? withoutData(cell) : cell);
+    const log = shownCells(withJoinLeases(view.log), shownIndex, this.#member);
     const setupIndex = lastSetupIndex(this.#oldestCells(view));
     const beat = JSON.stringify(this.#collector.takeLine({ ...view, log, setupIndex }));
     const stamp = JSON.stringify(this.#stamp());
@@ -149,14 +151,4 @@ export class TraceStream {
       return { ...captionOf(entry, members), index, term, kind, safety: "committed" };
     });
   }
-}
-
-/** Strips the key, the value and the lease from a cell. */
-function withoutData(whole: LogCell): LogCell {
-  const { details, ...cell } = whole;
-  if (cell.kind !== "normal" || cell.internal || details?.kind === "joinLease") return whole;
-  if (details?.kind === "delete") return { ...cell, label: "del" };
-  // Without details, a put's label is its whole key and value.
-  const isPut = details ? details.kind === "put" : cell.label.includes("=");
-  return isPut ? { ...cell, label: "put" } : cell;
 }
