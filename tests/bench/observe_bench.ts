@@ -5,7 +5,14 @@
 // deno task bench observe [--seconds 5]
 
 import { denoArguments } from "#workers/command/deno_arguments.js";
-import { eventually, freePorts, MemberProcess } from "#workers/tools/local_members/member_process.ts";
+import { Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
+import { closedEtcd } from "#workers/tools/local_members/closed_flags.ts";
+import {
+  eventually,
+  freePorts,
+  MemberProcess,
+  withClient,
+} from "#workers/tools/local_members/member_process.ts";
 import { etcdctl, tryEtcdctl } from "../support/etcdctl.ts";
 import { has } from "../support/tools.ts";
 import { askMember } from "#workers/tools/local_cluster/gateway.ts";
@@ -95,11 +102,10 @@ async function measureWithLearner(round: number): Promise<number> {
  */
 async function hasCaughtUp(prefix = ""): Promise<void> {
   const applied = async (endpoint: string) => {
-    const status = await askMember<{ raftAppliedIndex: string }>(
-      `http://${endpoint}`,
-      "/v3/maintenance/status",
-      {},
-    );
+    // The observer speaks JSON, and etcd's gateway is off.
+    const status = endpoint.includes("/")
+      ? await askMember<{ raftAppliedIndex: string }>(`http://${endpoint}`, "/v3/maintenance/status", {})
+      : await withClient(endpoint, (client) => client.call(Maintenance.method.status, {}));
     return Number(status.raftAppliedIndex);
   };
   await eventually(
@@ -120,6 +126,7 @@ function startEtcd(
     ...["--listen-client-urls", clientUrl, "--advertise-client-urls", clientUrl],
     ...["--listen-peer-urls", peerUrl, "--initial-advertise-peer-urls", peerUrl],
     ...["--initial-cluster", initialCluster, "--initial-cluster-state", state],
+    ...closedEtcd(),
   ]);
 }
 

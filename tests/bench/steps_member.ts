@@ -10,6 +10,7 @@ import {
 } from "#workers/tools/local_members/member_process.ts";
 import type { HeavyWorker } from "./heavy_worker.ts";
 import { PutWatch } from "./member_figures.ts";
+import { noWebPages } from "#workers/tools/local_members/closed_flags.ts";
 import { ETCD_PROGRAM } from "#workers/tools/bench/peer_etcd.ts";
 
 /** A request's background work may continue briefly after its response. */
@@ -29,7 +30,9 @@ export const startOurs: Start = (spec) =>
     ...memberFlags(spec),
   ], TASK_ENV);
 
-export const startEtcd: Start = (spec) => new MemberProcess(ETCD_PROGRAM, memberFlags(spec));
+/** This benchmark measures the JSON gateway, so that stays on. */
+export const startEtcd: Start = (spec) =>
+  new MemberProcess(ETCD_PROGRAM, [...noWebPages(), ...memberFlags(spec)]);
 
 /** In milliseconds, by what was going on. */
 export class StepFigures {

@@ -9,7 +9,11 @@ import { readCases } from "../content/cases.ts";
 import { canHaveOwnMounts } from "../tools/small_disks.ts";
 import { standInsOf } from "../tools/stand_ins.ts";
 import { releaseTests } from "#tests/support/etcd_releases.ts";
-import { MemberProcess } from "#workers/tools/local_members/member_process.ts";
+import { utf8 } from "#core/base/bytes.ts";
+import { shellWord } from "#core/base/shell_word.ts";
+import { jobScript } from "../tools/job_scripts.ts";
+import { RealDrill } from "../tools/real_drill.ts";
+import { eventually, MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { newer, newerEtcdTest } from "#tests/support/newer_etcd.ts";
 import { LINUX, toolTest } from "#tests/support/tools.ts";
 import { drillsEnded, playHere } from "./incident_way.ts";
@@ -57,6 +61,53 @@ for (const incident of readCases()) {
     }
   }
 }
+
+toolTest(
+  [LINUX, "etcd", "curl"],
+  "a drill's etcd refuses a page's POST, and serves curl and the export job",
+  async () => {
+    await drillsEnded();
+    const drill = RealDrill.open({
+      incident: readCases(["upgrade"]).map((one) => ({
+        ...one,
+        incident: { ...one.incident, before: [] },
+      }))[0]!,
+      etcd: "/usr/bin/etcd",
+      env: { PATH: Deno.env.get("PATH")! },
+      restore: null,
+      onProgress: () => {},
+      onSolved: () => {},
+    });
+    assert(drill instanceof RealDrill, drill.message);
+    try {
+      const { machines } = drill.site, first = drill.firstMachine;
+      await Promise.all(machines.map((machine) => machine.service.start(() => machine.isServing)));
+      await eventually("a leader", async () => (await first.link.status()).leader || null);
+      for (const key of ["a", "b"]) await first.link.put(utf8(`exported-${key}`), utf8("1"));
+      const curl = async (words: string) =>
+        (await drill.run(first.name, `curl -s --noproxy '*' ${words}`)).output;
+      const asPage = "-o /dev/null -w '%{http_code}' -H origin:https://other.example";
+      // One round of the job, which prints its responses.
+      const exportOnce = jobScript("export", first, [first]).replace("while sleep 1", "for once in 1")
+        .replace("| sleep 20 &", "");
+      const exported = async (pageSize: number) =>
+        (await drill.run(first.name, `PAGE_SIZE=${pageSize} sh -c ${shellWord(exportOnce)}`)).output
+          .match(/exported-./g);
+
+      assert.equal(await curl(`${asPage} -d '{"key":"aw=="}' ${first.clientUrl}/v3/kv/put`), "404");
+      assert.equal(await curl(`${asPage} -d value=v ${first.clientUrl}/v2/keys/queue`), "404");
+      assert.equal(await curl(`${asPage} -H host:other.example ${first.clientUrl}/metrics`), "421");
+      assert.match(await curl(`${first.clientUrl}/version`), /etcdserver/);
+      assert.deepEqual([await exported(0), await exported(1), await exported(256)], [
+        ["exported-a", "exported-b"],
+        ["exported-a"],
+        ["exported-a", "exported-b"],
+      ]);
+    } finally {
+      await drill.end();
+    }
+  },
+);
 
 /** The folders of drills in this one, and the processes that work in them. */
 function left(folder: string): readonly string[] {

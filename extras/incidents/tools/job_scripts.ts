@@ -14,11 +14,17 @@ exec >>var/log/proxy/proxy.log 2>/dev/null
 while sleep 1; do
   [ "$LOG_LEVEL" != debug ] || yes 'DEBUG upstream request, with its body' | head -c $bytes || bytes=400000
 done`,
-    // It reads slowly, so a member holds each answer for a while.
-    export: `while sleep 1; do
+    // It reads slowly, so a member holds each answer for a while. The JSON gateway is off, so it speaks gRPC: a
+    // frame of 11 bytes, with the range of all keys and the limit as a varint of four bytes.
+    export: String.raw`limit=
+for shift in 0 7 14 21; do
+  limit="$limit\\$(printf %o $(((PAGE_SIZE >> shift & 127) + (shift < 21 ? 128 : 0))))"
+done
+while sleep 1; do
   for member in ${members.join(" ")}; do
-    curl -s --noproxy '*' --interface ${here.address} -m 20 "$member/v3/kv/range" \\
-      -d "{\\"key\\":\\"AA==\\",\\"range_end\\":\\"AA==\\",\\"limit\\":\${PAGE_SIZE:-0}}" | sleep 20 &
+    printf "\0\0\0\0\13\12\1\0\22\1\0\30$limit" |
+      curl -s --noproxy '*' --interface ${here.address} -m 20 --http2-prior-knowledge --data-binary @- \
+        -H content-type:application/grpc "$member/etcdserverpb.KV/Range" | sleep 20 &
   done
 done`,
     // The drill runs the lines of the crontab, by the clock of the incident.

@@ -20,8 +20,8 @@ export interface ServicePlan {
   readonly program: string;
   /** The whole environment, apart from what the unit sets. */
   readonly env: Readonly<Record<string, string>>;
-  /** Rewrites each argument from the unit file. */
-  readonly argument: (word: string) => string;
+  /** Rewrites the arguments of etcd's unit file. */
+  readonly etcdArguments: (words: readonly string[]) => readonly string[];
   /** The drill's time. */
   readonly nowMs: () => number;
   /** Called with the id of each process. */
@@ -87,11 +87,12 @@ export class ProcessService {
       this.#set("failed");
       return false;
     }
-    const { folder, argument } = this.#plan;
+    const { folder, etcdArguments } = this.#plan;
+    const argv = this.#name === "etcd" ? etcdArguments(words.argv) : words.argv;
     const program = words.program.startsWith(`${folder}/`) ? words.program : this.#plan.program;
     // The shell reports a program that is missing.
     const child = new Deno.Command("/bin/sh", {
-      args: ["-c", 'exec "$@"', "systemd", program, ...words.argv.map(argument)],
+      args: ["-c", 'exec "$@"', "systemd", program, ...argv],
       cwd: folder,
       clearEnv: true,
       env: { ...this.#plan.env, ...Object.fromEntries(words.variables) },

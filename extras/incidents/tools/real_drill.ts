@@ -33,6 +33,7 @@ import {
   stallUnlessFollowing,
   standInsOf,
 } from "./stand_ins.ts";
+import { closedEtcd } from "#workers/tools/local_members/closed_flags.ts";
 import { signalIfRunning } from "#workers/tools/cli/signal.ts";
 import { entryUrl } from "#workers/bundle/entry_url.ts";
 
@@ -106,6 +107,11 @@ export class RealDrill {
     const peerSwitch = standIns.includes("switch")
       ? new PeerSwitch(this.#incident.machines.map(({ address }) => address))
       : null;
+    const hosts = this.#incident.machines.flatMap(({ name, address }) => [name, address]);
+    const etcdArguments = (words: readonly string[]) => {
+      const placed = peerSwitch === null ? words : words.map(PeerSwitch.behind);
+      return plan.restore === null ? [...closedEtcd(hosts), ...placed.map(withoutV2)] : placed;
+    };
     this.site = new RealDatacenter(
       this.#incident.machines.map((machine) => {
         writeMachine(this.#folder, machine);
@@ -114,7 +120,7 @@ export class RealDrill {
         if (standIns.includes("smallDisk")) mountSmallDisk(folder);
         return new RealMachine(machine, {
           folder,
-          argument: peerSwitch === null ? (word) => word : PeerSwitch.behind,
+          etcdArguments,
           program: plan.etcd,
           env: plan.env,
           nowMs: () => this.site.time.nowMs,
@@ -393,6 +399,11 @@ function askingCommand(address: Control["address"], file: string): readonly stri
   const flags = ["run", "--quiet", "--no-prompt", "--no-config", "--no-remote", ...permissions];
   // Not even a proxy of the user's may come between.
   return ["env", "NO_PROXY=127.0.0.1", Deno.execPath(), ...flags, ASK, file];
+}
+
+/** Any page can POST to the v2 API. The flag itself stays, because the upgrade is about etcd 3.6 refusing it. */
+function withoutV2(word: string): string {
+  return /^--?enable-v2(=|$)/.test(word) ? "--enable-v2=false" : word;
 }
 
 function areReleases({ etcd, newEtcd, restore }: DrillPlan): boolean {

@@ -3,6 +3,7 @@
 import { pathToFileURL } from "node:url";
 import { utf8 } from "#core/base/bytes.ts";
 import { KV, Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
+import { closedEtcd } from "../local_members/closed_flags.ts";
 import { GrpcClient } from "../local_members/grpc_client.ts";
 import {
   eventually,
@@ -33,7 +34,7 @@ export const ETCD: Product = {
   get name() {
     return etcdName();
   },
-  start: (spec) => new MemberProcess(ETCD_PROGRAM, memberFlags(spec)),
+  start: (spec) => new MemberProcess(ETCD_PROGRAM, [...closedEtcd(), ...memberFlags(spec)]),
 };
 
 /** The member of another clone, with that clone's V8 flags and environment. */

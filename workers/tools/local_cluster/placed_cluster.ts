@@ -3,6 +3,7 @@
 import { CLUSTER_TOKEN, placeOfName } from "#core/cluster/identity.ts";
 import { placedMembers, type Placement } from "#core/cluster/sites/placement.ts";
 import { placedPlan } from "#core/cluster/sites/sites.ts";
+import { closedEtcd } from "../local_members/closed_flags.ts";
 import { TASK_ENV, taskArguments } from "../local_members/member_command.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { ClusterRunner, type RunnerOptions } from "./cluster_runner.ts";
@@ -11,11 +12,6 @@ import { type ClusterParts, LocalCluster } from "./local_cluster.ts";
 import { memberAt, type MemberTemplate } from "./members.ts";
 import { RelayNetwork } from "./relay_network.ts";
 import type { Roster } from "./roster_file.ts";
-
-/** No web page has this origin, and none can reach the members by pointing its own host name at loopback. */
-export const NO_WEB_PAGES = ["--cors=http://flotilla.invalid:1", "--host-whitelist=127.0.0.1,localhost"];
-/** etcd carries out a page's POST whatever --cors says, so its gateway must be off. Its v2 API is off by default. */
-const CLOSED_ETCD = ["--enable-grpc-gateway=false", ...NO_WEB_PAGES];
 
 export interface PlacedOptions
   extends Omit<MemberTemplate, "program" | "runsEtcd">, Pick<RunnerOptions, "write" | "isColoured"> {
@@ -39,7 +35,7 @@ export function partsOf(placement: Placement, options: PlacedOptions): ClusterPa
     `--initial-cluster-token=${CLUSTER_TOKEN}`,
     "--logger=zap",
     "--log-outputs=stderr",
-    ...(etcd === null ? ["--experimental-flotilla-trace"] : CLOSED_ETCD),
+    ...(etcd === null ? ["--experimental-flotilla-trace"] : closedEtcd()),
     ...learnerFlags(placed.filter(({ isLearner }) => isLearner).length, etcd),
     ...options.defaultFlags ?? [],
   ];

@@ -8,7 +8,8 @@ import { removeOnExit } from "../cli/reaper.ts";
 import { freePortRange, isFree } from "../local_members/ports.ts";
 import { ClusterError, type ClusterParts, LocalCluster } from "./local_cluster.ts";
 import { PORTS_PER_MEMBER } from "./members.ts";
-import { NO_WEB_PAGES, partsOf } from "./placed_cluster.ts";
+import { noWebPages } from "../local_members/closed_flags.ts";
+import { partsOf } from "./placed_cluster.ts";
 import { describeFailures, startProcesses } from "./startup.ts";
 import type { WaitOptions } from "./waiting.ts";
 
@@ -48,7 +49,7 @@ export async function startTemporaryCluster(
   };
   let cluster: LocalCluster | undefined;
   try {
-    const defaultFlags = [...NO_WEB_PAGES, ...options.defaultFlags ?? []];
+    const defaultFlags = [...noWebPages(), ...options.defaultFlags ?? []];
     const parts = partsOf(placement, {
       etcd,
       flags,
