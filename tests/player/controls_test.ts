@@ -73,6 +73,7 @@ pageTest("Share says so when a run is too long for a link", "blank", async ({ pa
   });
 
   await page.getByRole("button", { name: "Share", exact: true }).click();
+  await page.getByRole("button", { name: "Copy the link" }).click();
 
   await page.getByText("This run is too long for a link.").waitFor();
   await expect(page.locator("[data-run-link]")).toHaveCount(0);

@@ -65,26 +65,29 @@ pageTest(
     await page.evaluate(() => flotilla.put("x", "1"));
 
     await press("Share");
-    await note("The question", page.locator("[data-unseen]"));
+    await note("The question", page.locator("[data-typed=ask]"));
     assert.equal(await clipboard(), "");
+    await press("Embed");
+    await page.locator("[data-typed=ask]").getByText("token").waitFor();
+    await expect(page.locator("[data-embed-lines]")).toHaveCount(0);
     await press("Download this run");
     await page.getByText("Nothing is saved yet.").waitFor();
     const [download] = await Promise.all([
       page.waitForEvent("download"),
-      press("Save a file without these keys"),
+      press("Save without the marked ones"),
     ]);
+    // The sender is not asked again.
     await press("Embed");
-    await page.locator("[data-unseen]").getByText("token").waitFor();
-    await expect(page.locator("[data-embed-lines]")).toHaveCount(0);
-    await press("Embed without these keys");
     await expect(page.locator("[data-embed-lines]")).toHaveCount(2);
     await press("Share");
-    await press("Copy a link without these keys");
     await page.getByText("Link copied.").waitFor();
+    await page.locator("[data-typed=leaveOut] summary").click();
+    await note("After the decision", page.locator("[data-typed=leaveOut]"));
     const clean = await clipboard();
-    await press("Share");
-    await press("Include them");
-    await page.getByText("Earlier values of these keys are included").waitFor();
+    await press("Include everything");
+    await page.locator("[data-typed=include]").waitFor();
+    await page.evaluate(() => flotilla.pauseClock());
+    await page.getByRole("button", { name: "Resume the clock" }).waitFor();
 
     const holdsSecret = async (shared: string) => {
       const { from } = await readRun(shared);
@@ -93,6 +96,26 @@ pageTest(
     };
     const shared = [await download.path(), clean, await clipboard()];
     assert.deepEqual(await Promise.all(shared.map(holdsSecret)), [false, false, true]);
+  },
+);
+
+pageTest(
+  "Share lists a long value, in full on request, and copies it at the next press",
+  "site",
+  async ({ page }) => {
+    const address = "postgres://admin@db.example.com/?password=<b>sesame</b>";
+    await openPlayground(page);
+    await page.evaluate((value) => flotilla.put("db", value), address);
+
+    await page.getByRole("button", { name: "Share this moment" }).click();
+    await page.getByText("postgres://admin@db.example.com/…").waitFor();
+    await page.getByRole("checkbox", { name: "Show them in full" }).check();
+    await page.getByRole("list", { name: "Typed keys and values" }).getByText(address).waitFor();
+    await page.getByRole("button", { name: "Copy the link" }).click();
+
+    await page.getByText("Link copied.").waitFor();
+    await page.evaluate(() => flotilla.pauseClock());
+    await page.getByRole("button", { name: "Resume the clock" }).waitFor();
   },
 );
 

@@ -3,8 +3,10 @@
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
 import { utf8 } from "#core/base/bytes.ts";
-import { unseenKeys } from "#core/cluster/timeline/held_values/unseen_keys.ts";
-import { momentWithout } from "#core/cluster/timeline/held_values/without_keys.ts";
+import { filteredMoment } from "#core/cluster/timeline/held_values/filtered_runs.ts";
+import { heldIn } from "#core/cluster/timeline/held_values/held.ts";
+import { withoutMarked } from "#core/cluster/timeline/held_values/leave_out.ts";
+import { typedItems } from "#core/cluster/timeline/held_values/typed_items.ts";
 import { Experiment } from "#core/cluster/experiment.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { putRequest, txnRequest } from "#core/member/kv/requests.ts";
@@ -33,11 +35,12 @@ Deno.test("whatever a torn transaction has left of a value is named, and the mom
     });
     if (!holdsSecret(run)) continue;
 
-    const keys = unseenKeys(from, { run, sections: [] });
+    const held = heldIn(from), items = typedItems(held, { run, events: [] });
 
-    assert.notDeepEqual(keys, [], `seed ${seed}`);
-    assert(!holdsSecret(momentWithout(run, keys)), `seed ${seed}`);
-    keys.forEach((key) => named.add(key));
+    assert.notDeepEqual(items, [], `seed ${seed}`);
+    const isStored = items.some(({ mark }) => mark === null);
+    assert(isStored || !holdsSecret(filteredMoment(run, withoutMarked(items, held))), `seed ${seed}`);
+    items.forEach(({ kind }) => named.add(kind));
   }
-  assert(named.has("(unreadable)"));
+  assert(named.has("unreadable"));
 });

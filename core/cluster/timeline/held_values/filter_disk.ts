@@ -1,4 +1,4 @@
-// Takes keys out of a member's disk. It goes through the records, and not through the log that they give, because
+// Passes a member's disk through a filter. It goes through the records, and not through the log that they give, because
 // a WAL also holds the entries that a later leader has replaced.
 
 import { concatBytes, EMPTY_BYTES, toHex } from "#core/base/bytes.ts";
@@ -19,11 +19,12 @@ import {
   parseSnapshotFile,
   SNAPSHOT_HEADER_BYTES,
 } from "#core/member/wal/snapshot_file.ts";
+import { contextOfRead } from "#core/member/wire/logged_read.ts";
 import { decodeLogCommand } from "#core/member/wire/request_codec.ts";
-import { filterEntry, filterSnapshot, type Keeps, UNREADABLE_KEY } from "./filter_writes.ts";
+import { type Filter, filterEntry, filterSnapshot } from "./filter_writes.ts";
 
 /** What cannot be read is not kept: a file is left out, and a segment's torn or damaged end becomes zeros. */
-export function filterDisk(image: DiskImage, keeps: Keeps): DiskImage {
+export function filterDisk(image: DiskImage, filter: Filter): DiskImage {
   const files = new Map<string, Uint8Array>();
   /** A mark names its snapshot file by the file's check. These are the new checks, by the old ones. */
   const fileChecks = new Map<number, number>();
@@ -37,12 +38,12 @@ export function filterDisk(image: DiskImage, keeps: Keeps): DiskImage {
     const fileCheck = readUint32(bytes, SNAPSHOT_HEADER_BYTES - 4);
     const snapshot = decodeSnapshot(bytes, { ...position, identity, fileCheck });
     if (snapshot === null) {
-      keeps(UNREADABLE_KEY, bytes);
+      filter.unreadable?.();
       continue;
     }
     const file = encodeSnapshot(identity, {
       meta: snapshot.meta,
-      data: filterSnapshot(snapshot.data, keeps),
+      data: filterSnapshot(snapshot.data, filter),
     });
     files.set(name, file.bytes);
     fileChecks.set(fileCheck, file.fileCheck);
@@ -50,9 +51,10 @@ export function filterDisk(image: DiskImage, keeps: Keeps): DiskImage {
 
   function filterRecord(header: RecordHeader, body: Uint8Array): RecordContent {
     if (header.kind === "entryNormal") {
-      const isUnreadable = body.length > 0 && decodeLogCommand(body).kind === "malformed";
-      const isDropped = isUnreadable && !keeps(UNREADABLE_KEY, body);
-      return { ...header, body: isDropped ? EMPTY_BYTES : filterEntry(body, keeps) };
+      const isUnreadable = body.length > 0 && decodeLogCommand(body).kind === "malformed" &&
+        contextOfRead(body) === null;
+      if (isUnreadable) filter.unreadable?.();
+      return { ...header, body: isUnreadable ? EMPTY_BYTES : filterEntry(body, filter) };
     }
     const marked = header.kind === "snapshotMark" ? decodeMark(header, body) : null;
     if (marked === null) return { ...header, body };
@@ -65,7 +67,7 @@ export function filterDisk(image: DiskImage, keeps: Keeps): DiskImage {
   for (const name of [...image.keys()].filter(parseSegmentFile).sort()) {
     const segment = image.get(name)!, writes: Uint8Array[] = [];
     let records: RecordContent[] = [], wholeBytes = 0;
-    for (const { header, body, end } of recordsIn(segment)) {
+    for (const { header, body, end } of recordsIn(segment, filter)) {
       previousCheck ??= header.previousCheck;
       records.push(filterRecord(header, body));
       if (!header.lastOfWrite) continue;
@@ -81,10 +83,14 @@ export function filterDisk(image: DiskImage, keeps: Keeps): DiskImage {
 }
 
 /** Goes on after a damaged header. A torn record never ends a write. */
-function* recordsIn(segment: Uint8Array): Generator<{ header: RecordHeader; body: Uint8Array; end: number }> {
+function* recordsIn(
+  segment: Uint8Array,
+  filter: Filter,
+): Generator<{ header: RecordHeader; body: Uint8Array; end: number }> {
   for (let at = 0; at < segment.length;) {
     const header = decodeHeader(segment, at);
     if (header === null) {
+      if (segment.subarray(at, at + 8).some(Boolean)) filter.unreadable?.();
       at += 8;
       continue;
     }

@@ -22,13 +22,22 @@ export const shareZh: typeof shareEn = {
     tooLong: "这次运行太长，链接放不下。要分享完整过程，请下载文件。",
     dropped: "这次运行太大，已无法从头分享。文件会从集群近期的一个状态开始。",
   },
-  unseen: {
-    found: "集群的日志里还留有已删除或已被覆盖的值，“发生了什么”里没有提到它们。涉及这些键：",
+  typed: {
     nothingYet: { link: "目前还没有复制任何内容。", file: "目前还没有保存任何内容。", embed: "" },
-    without: { link: "复制不含这些键的链接", file: "保存不含这些键的文件", embed: "嵌入时去掉这些键" },
-    include: "一并包含",
-    leftOut: "已去掉这些键：",
-    included: "已包含这些键以前的值：",
+    found: (count, markedCount) =>
+      `打开这次运行的人可以完整读到下面 ${count} 项手动输入的键和值。${
+        markedCount === 0 ? "" : `带标记的 ${markedCount} 项不在存储中，但仍留在这次运行里。`
+      }`,
+    list: "手动输入的键和值",
+    marks: { deleted: "已删除", overwritten: "已覆盖", notStored: "未存入" },
+    kinds: { prefix: "前缀", range: "范围：从", account: "用户或角色", unreadable: "不完整或已损坏的记录" },
+    upTo: "到",
+    inFull: "显示完整内容",
+    goOn: { link: "复制链接", file: "保存文件", embed: "显示嵌入代码" },
+    without: { link: "去掉带标记的项并复制", file: "去掉带标记的项并保存", embed: "去掉带标记的项并嵌入" },
+    include: "全部包含",
+    leftOut: (count) => `已去掉 ${count} 项手动输入的键和值`,
+    included: (count) => `已包含 ${count} 项手动输入的键和值`,
   },
   fileHoldsMoment: "文件只包含集群此刻的状态，不含此前的过程。",
 };

@@ -12,8 +12,8 @@ import {
   stateQuery,
 } from "#workers/share/run_link.ts";
 import type { Player } from "../player/player.svelte.ts";
-import { type Cleared, screenMoment, screenRun } from "./screening.ts";
-import { ASK, type UnseenChoice } from "./unseen_choice.ts";
+import type { Decisions } from "./decisions.ts";
+import { type Listing, screenMoment, screenRun } from "./screening.ts";
 import { type SharedRun, sharedRun } from "./shared_run.ts";
 
 export { runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
@@ -23,10 +23,8 @@ export interface Offer {
   readonly link: RunLink | null;
   /** Why a link cannot hold the whole run. With "dropped", a file cannot either. */
   readonly limit: "tooLong" | "dropped" | null;
-  /** There is no link until the sender has decided about these keys, which have values that the page does not show. */
-  readonly unseen?: readonly string[];
-  /** The keys that were taken out. */
-  readonly leftOut?: readonly string[];
+  /** There is no link until the sender has decided about these. */
+  readonly typed?: Listing | undefined;
 }
 
 export interface RunLink {
@@ -44,22 +42,22 @@ const DATA_BYTES_MAX = 1024 * 1024;
 export interface OfferOptions {
   readonly endsAtPlayhead: boolean;
   readonly urlOf: UrlOf;
-  readonly choice?: UnseenChoice;
+  readonly decisions?: Decisions;
 }
 
 export async function offerOf(
   player: Readonly<Player>,
-  { endsAtPlayhead, urlOf, choice = ASK }: OfferOptions,
+  { endsAtPlayhead, urlOf, decisions = new Map() }: OfferOptions,
 ): Promise<Offer> {
   const { frame, isPast, lane } = player, playheadMs = player.now();
   let isTooLong = hasWrittenTooMuch(endsAtPlayhead ? frame : lane.cluster.frame);
   const fits = async (part: unknown) => !(isTooLong ||= !await fitsInLink(part));
   const shared = isTooLong ? null : await sharedRun(player, { endsAtPlayhead, fits });
-  const whole = shared?.isWhole && !holdsTooMuch(shared.run) ? screenRun(shared, { lane, choice }) : null;
-  if (whole?.kind === "asks") return { link: null, limit: null, unseen: whole.keys };
+  const whole = shared?.isWhole && !holdsTooMuch(shared.run) ? screenRun(shared, { lane, decisions }) : null;
+  if (whole?.shared === null) return { link: null, limit: null, typed: whole.typed };
   const link = whole &&
     await (whole.isMoment ? linkToMoment(whole.shared.run, urlOf) : linkToRun(whole.shared, urlOf));
-  if (link) return { link, limit: null, ...leftOutOf(whole!) };
+  if (link) return { link, limit: null, typed: whole.typed };
 
   const limit = isTooLong || shared!.isWhole ? "tooLong" : "dropped";
   // Before all members have started, a live cluster has no state to share.
@@ -67,13 +65,8 @@ export async function offerOf(
     ? await player.branchAt(playheadMs).catch(() => null)
     : shared?.run;
   if (!run || holdsTooMuch(run)) return { link: null, limit };
-  const moment = screenMoment(run, { lane, choice });
-  if (moment.kind === "asks") return { link: null, limit, unseen: moment.keys };
-  return { link: await linkToMoment(moment.shared.run, urlOf), limit, ...leftOutOf(moment) };
-}
-
-function leftOutOf({ leftOut }: Cleared): Pick<Offer, "leftOut"> {
-  return leftOut.length > 0 ? { leftOut } : {};
+  const { shared: moment, typed } = screenMoment(run, { lane, decisions });
+  return { link: moment && await linkToMoment(moment.run, urlOf), limit, typed };
 }
 
 export async function linkToRun({ run, file, isWhole }: SharedRun, urlOf: UrlOf): Promise<RunLink | null> {

@@ -1,5 +1,5 @@
 // What the Share box shows. Nothing is copied or saved unasked if it would tell less than the run up to this moment,
-// or hold values that the page does not show.
+// or hold typed keys or values that the box has not listed.
 
 import type { RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import type { Page } from "#web/app/page.svelte.ts";
@@ -9,19 +9,18 @@ import { saveFile } from "#web/kit/save_file.ts";
 import type { Player } from "../player/player.svelte.ts";
 import type { Lane } from "#web/watch/model/lane.ts";
 import type { Offer } from "./offer.ts";
-import { ASK, type UnseenChoice } from "./unseen_choice.ts";
+import type { Decisions } from "./decisions.ts";
 
 /** What the sender has chosen. Each press of Share begins with the defaults. */
 export interface ShareChoices {
   /** Leaves out the later chapters, and their values. */
   readonly endsAtPlayhead: boolean;
-  readonly choice: UnseenChoice;
 }
 
 interface Shown extends Offer, ShareChoices {
   readonly way: "link" | "file";
-  /** A saved file holds only the last moment, because the run could not be played without the keys. */
-  readonly isMoment?: boolean;
+  /** A saved file holds only the last moment, because the run could not be played without the marked values. */
+  readonly isMoment?: true | undefined;
   /** What became of the part after the playhead; null if there is none. */
   readonly later: "included" | "leftOut" | null;
   readonly done: "copied" | "saved" | null;
@@ -34,6 +33,9 @@ export class Sharing {
   awaitsConsent: RunFile | null = $state.raw(null);
   /** The run that was last opened from a link or a file, if it has a past to play. */
   opened: Lane | null = $state.raw(null);
+
+  /** They last until the page is closed or reloaded. */
+  readonly decisions: Decisions = new Map();
 
   readonly #player: Readonly<Player>;
   readonly #page: Page;
@@ -64,7 +66,7 @@ export class Sharing {
 
   /** A rewound run ends at the playhead. A scenario that has not played yet keeps its script. */
   get defaults(): ShareChoices {
-    return { endsAtPlayhead: this.#player.isPast, choice: ASK };
+    return { endsAtPlayhead: this.#player.isPast };
   }
 
   async share(choices = this.defaults): Promise<void> {
@@ -83,27 +85,25 @@ export class Sharing {
       url.hash = hashOf("run", query);
       return inLanguage(url, this.#page.language);
     };
-    return await offerOf(this.#player, { ...choices, urlOf });
+    return await offerOf(this.#player, { ...choices, urlOf, decisions: this.decisions });
   }
 
   /** @param choices by default, those of the open box. */
-  async download({ endsAtPlayhead, choice }: ShareChoices = this.shown ?? this.defaults): Promise<void> {
-    const choices = { endsAtPlayhead, choice }, { lane } = this.#player;
+  async download({ endsAtPlayhead }: ShareChoices = this.shown ?? this.defaults): Promise<void> {
+    const choices = { endsAtPlayhead }, { lane } = this.#player;
     const shown = { ...choices, way: "file", link: null, later: this.#laterOf(choices) } as const;
     const isWarned = this.shown?.limit === "dropped", isWanted = this.#begin();
     const { runFileToText, screenRun, sharedRun } = await import("./offer.ts");
     const shared = await sharedRun(this.#player, { endsAtPlayhead });
     if (!isWanted()) return;
     const limit = shared.isWhole ? null : "dropped";
-    const screened = screenRun(shared, { lane, choice });
-    if (screened.kind === "asks") {
-      return void (this.shown = { ...shown, limit, unseen: screened.keys, done: null });
-    }
-    const { shared: { file }, leftOut, isMoment } = screened;
+    const { shared: screened, typed, isMoment } = screenRun(shared, { lane, decisions: this.decisions });
+    if (screened === null) return void (this.shown = { ...shown, limit, typed, done: null });
+    const { file } = screened;
     const saves = shared.isWhole || isWarned;
     const name = `flotilla-${file.plan.seed.toString(16)}-${file.at?.eventNumber ?? 0}.json`;
     if (saves) saveFile(name, "application/json", runFileToText(file));
-    this.shown = { ...shown, limit, leftOut, isMoment, done: saves ? "saved" : null };
+    this.shown = { ...shown, limit, typed, isMoment, done: saves ? "saved" : null };
   }
 
   /** @returns whether no other request has come since. */

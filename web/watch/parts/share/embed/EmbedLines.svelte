@@ -39,7 +39,7 @@ const picture = untrack(() => stillSvg(stillOfFrame(display.frame)));
       later={!hasLater ? null : choices.endsAtPlayhead ? "leftOut" : "included"}
       way="embed"
       onchoose={(chosen) => (choices = chosen)} />
-    {#if found === null}{#if !offer.unseen}<p>{text.tooLong}</p>{/if}{:else}
+    {#if found === null}{#if offer.typed?.verdict !== "ask"}<p>{text.tooLong}</p>{/if}{:else}
       {const lines = $derived(embedLines(found.url, picture, text))}
       <p class={limit ? "warn" : "sub"}>
         {limit && words.limits[limit]}
