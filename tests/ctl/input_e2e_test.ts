@@ -1,8 +1,9 @@
 // What `ctl` reads from its standard input. These tests need no etcdctl.
 
 import assert from "node:assert/strict";
+import { Buffer } from "node:buffer";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
-import { singleMemberFlags, withBench } from "../support/tools.ts";
+import { singleMemberFlags, toolTest, withBench } from "../support/tools.ts";
 import { CTL, run } from "./programs.ts";
 
 Deno.test("a transaction writes and compares a large binary value, which it reads in blocks", () =>
@@ -52,3 +53,32 @@ Deno.test("a wrong input is refused without a stack trace, however large", () =>
       assert.match(error.slice(0, 200), expected);
     }
   }));
+
+toolTest(
+  ["sh"],
+  "an argument that is not UTF-8 is refused, and standard input keeps the same bytes",
+  () =>
+    withBench(async (bench) => {
+      const ports = freePorts(1)[0]!, flags = [`--endpoints=127.0.0.1:${ports[0]}`, "--command-timeout=60s"];
+      await bench.member(singleMemberFlags(bench, "solo", ports)).ready();
+      // Chinese in GBK.
+      const typed = (line: string) =>
+        run(["sh", "-c", `x=$(printf '\\326\\320'); ${line}`, "sh", ...CTL], flags);
+
+      for (const words of ['put k "$x"', 'put "$x" v', 'get "$x"', 'del a "z$x"', 'user add "ann:$x"']) {
+        const { code, error } = await typed(`"$@" ${words}`);
+        assert.match(error, /^Error: argument \d is not UTF-8.* Standard input keeps them/, words);
+        assert.equal(code, 128);
+      }
+      assert.equal(
+        (await typed('ETCDCTL_USER="ann:$x" "$@" get k')).error,
+        "Error: ETCDCTL_USER is not UTF-8\n",
+      );
+      await typed(
+        `printf %s "$x" | "$@" put k; printf '\\nput %s v\\n\\n\\n' "$x" | "$@" txn; "$@" put 名 😀`,
+      );
+
+      const { out } = await run(CTL, [...flags, "get", "", "--prefix"]);
+      assert.equal(out, `k\n\xd6\xd0\n\xd6\xd0\nv\n${Buffer.from("名\n😀").toString("latin1")}\n`);
+    }),
+);

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { shellWord } from "#core/base/shell_word.ts";
+import { pathOf } from "#workers/command/project.js";
 import { askMember } from "#workers/tools/local_cluster/gateway.ts";
 import { TASK } from "../support/task.ts";
 import { LINUX, toolTest, withBench } from "../support/tools.ts";
@@ -30,6 +31,26 @@ toolTest(
       assert.match(first.output, /^Flags: .*--snapshot-count 500$/m);
       assert.match(missing.output, /cannot run no-such-program: command not found/);
       await terminal.assertNothingLeft();
+    }),
+);
+
+toolTest(
+  ["sh", "env"],
+  "the command gets the user's variables, also those named like the launcher's own",
+  () =>
+    withBench(async (bench) => {
+      const scripts = ["flotilla", "bin/runtime.sh", "bin/etcd", "workers/bundle/start_script.ts"];
+      const words = scripts.flatMap((path) => Deno.readTextFileSync(pathOf(path)).match(/\b[a-z]+\b/g)!);
+      const names = [...new Set(words), "INIT_CWD", "DENO_NO_UPDATE_CHECK"];
+      const env = Object.fromEntries(names.map((name) => [name, "mine"]));
+
+      const { output } = await bench.run(
+        pathOf("flotilla"),
+        ["cluster", "exec", "--members=1", "--", "env"],
+        env,
+      ).ended;
+
+      assert.deepEqual(names.filter((name) => !output.split("\n").includes(`${name}=mine`)), [], output);
     }),
 );
 

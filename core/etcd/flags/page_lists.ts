@@ -78,7 +78,7 @@ function readOrigin(text: string): Item {
 function readHost(text: string): Item {
   const hasScheme = text.includes("://");
   const bracketed = URL.canParse(`http://[${text}]`) ? `[${text}]` : text;
-  const url = urlOf(hasScheme ? text : `http://${bracketed}`);
+  const url = urlOf(`http://${bracketed.replace(/^.*:\/\//, "")}`);
   if (url === null) return { isValid: false, meant: null };
   const meant = url.hostname.replace(/^\[|\]$/g, "");
   const isValid = !hasScheme && isBare(url) && DEFAULT_PORTS.includes(url.port);

@@ -29,7 +29,7 @@ export class Authority {
     return this.#path("crt");
   }
 
-  /** A certificate with this common name; by default a valid one for localhost. */
+  /** A certificate with this common name; by default a valid one for localhost. "" leaves the name out. */
   async sign(
     commonName: string,
     options: { days?: number; extensions?: string | null; rsaBits?: number } = {},
@@ -50,7 +50,7 @@ export class Authority {
       : ["ec", "-pkeyopt", "ec_paramgen_curve:prime256v1"];
     // deno-fmt-ignore
     await openssl("req", "-new", "-newkey", ...keyKind, "-nodes",
-      "-subj", `/CN=${commonName}`, "-keyout", key, "-out", request);
+      "-subj", commonName === "" ? "/O=clients" : `/CN=${commonName}`, "-keyout", key, "-out", request);
     // deno-fmt-ignore
     await openssl("x509", "-req", "-in", request, "-CA", this.file, "-CAkey", this.#path("key"),
       "-CAcreateserial", "-days", `${options.days ?? 2}`, "-out", cert,

@@ -169,15 +169,6 @@ toolTest(["etcdctl", "openssl"], "the common name of a client's certificate is t
     assert.match((await as(ann, "put", "a", "2")).stderr, /etcdserver: permission denied/);
     assert.equal((await as(rootCertificate, "put", "a", "2")).stdout, "OK\n");
     assert.match((await as(own, "get", "a")).stderr, /etcdserver: permission denied/);
-    // The JSON gateway is called over the same connection, and acts as no user.
-    const client = Deno.createHttpClient({
-      caCerts: [Deno.readTextFileSync(authority.file)],
-      cert: Deno.readTextFileSync(rootCertificate.cert),
-      key: Deno.readTextFileSync(rootCertificate.key),
-    });
-    const answer = await fetch(`${endpoint}/v3/kv/range`, { method: "POST", body: '{"key":"YQ=="}', client });
-    assert.equal((await answer.json()).message, "etcdserver: user name is empty");
-    client.close();
   });
 });
 

@@ -330,6 +330,42 @@ Deno.test("a client that cancels its lock request leaves the queue, and the next
   assert.equal(second.end, undefined, "a cancelled call gets no response");
 });
 
+// Those behind it no longer wait for it, so there would be two owners.
+Deno.test("a waiter whose lease has ended gets neither the lock nor the lead", () => {
+  for (
+    const [path, message] of [
+      ["/v3lockpb.Lock/Lock", "mutex: session is expired"],
+      ["/v3electionpb.Election/Campaign", "election: not leader"],
+    ]
+  ) {
+    const host = new TestHost();
+    for (const id of ["a", "b", "c"]) grantLease(host, id.padStart(16, "0"));
+    const [, second, third] = [10, 11, 12].map((lease) => host.call(path, { name: base64("m"), lease }));
+
+    for (const id of ["b", "a"]) host.ask({ kind: "leaseRevoke", id: id.padStart(16, "0") });
+
+    assert.deepEqual([second.received(), second.end?.message], [[], message]);
+    assert.deepEqual([third.received().length, third.end], [1, null]);
+  }
+});
+
+Deno.test("observers and waiters need no event of the present revision, which a snapshot may lack", () => {
+  const host = new TestHost();
+  for (const id of ["a", "b"]) grantLease(host, id.padStart(16, "0"));
+  const lock = (lease: number) => host.call("/v3lockpb.Lock/Lock", { name: base64("m"), lease });
+  lock(10);
+  host.ask(putRequest({ key: utf8("m/b"), lease: "b".padStart(16, "0") }));
+  host.member.machine.kv.apply({ kind: "compact", revision: 3, physical: true });
+  assert.equal(host.member.machine.hasWholeCompactRevision(), false);
+
+  const observer = host.call("/v3electionpb.Election/Observe", { name: base64("boss") }), waiter = lock(11);
+  host.call("/v3electionpb.Election/Campaign", { name: base64("boss"), lease: 10 });
+  host.call("/v3lockpb.Lock/Unlock", { key: base64("m/a") });
+
+  assert.deepEqual([observer.received().length, observer.end], [1, undefined]);
+  assert.deepEqual([waiter.received().length, waiter.end], [1, null]);
+});
+
 Deno.test("a lock without a lease gets a 60-second lease, and an unknown lease gets etcd's error", () => {
   const host = new TestHost();
   const locked = host.call("/v3lockpb.Lock/Lock", { name: base64("m") });

@@ -26,6 +26,8 @@ export class SimulatedShell {
   readonly #responses = new Map<number, ClientResponse[]>();
   readonly #stopped = new Set<string>();
   #watch = 0;
+  /** For a test that acts while a command runs. */
+  onPrint = () => {};
 
   constructor(size = 3) {
     this.sim = new Simulator({
@@ -110,7 +112,7 @@ export class SimulatedShell {
         return file === undefined ? null : snapshotStatus(file) as SnapshotStatus;
       }
       case "print":
-        return undefined;
+        return void this.onPrint();
     }
   }
 

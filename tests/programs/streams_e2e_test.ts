@@ -1,0 +1,213 @@
+// "Require a leader" is one rule for every call that streams in etcd's proto, by every way to a member.
+
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import http from "node:http";
+import { create, toBinary } from "@bufbuild/protobuf";
+import { WebSocket } from "ws";
+import { utf8 } from "#core/base/bytes.ts";
+import { placementOf } from "#core/cluster/sites/placement.ts";
+import * as rpc from "#core/member/wire/gen/rpc_pb.ts";
+import { Election } from "#core/member/wire/gen/v3election_pb.ts";
+import { Lock } from "#core/member/wire/gen/v3lock_pb.ts";
+import { pathOf } from "#core/member/wire/rpc.ts";
+import { channelTo, REQUIRE_LEADER } from "#workers/deno/client/grpc_channel.ts";
+import { startTemporaryCluster } from "#workers/tools/local_cluster/temporary_cluster.ts";
+import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
+import { CTL } from "../ctl/programs.ts";
+import { withBench } from "../support/tools.ts";
+
+const { KV, Lease } = rpc;
+const STREAMING = [...Object.values(rpc), Election, Lock].flatMap(({ methods = [] }) => methods)
+  .filter(({ methodKind }) => methodKind !== "unary");
+const NO_LEADER = "etcdserver: no leader";
+const LEASE = 7n;
+/** Any other call would end by itself, so its request is held back. */
+const REQUESTS = {
+  Watch: { requestUnion: { case: "createRequest", value: { key: utf8("k") } } },
+  LeaseKeepAlive: { ID: LEASE },
+  Observe: { name: utf8("boss") },
+};
+const JSON_PATHS = {
+  Watch: "/v3/watch",
+  LeaseKeepAlive: "/v3/lease/keepalive",
+  Observe: "/v3/election/observe",
+  Snapshot: "/v3/maintenance/snapshot",
+  RangeStream: null,
+};
+const JSON_HEADERS = { "Grpc-Metadata-hasleader": "true" };
+
+/** Each opens a call, and records how it has ended. */
+class Calls {
+  /** By the call's name. Null while it is open. */
+  ends = {};
+  #closers = [];
+
+  grpc(name, url, method, request, isStrict = true) {
+    const channel = channelTo(url), answered = Promise.withResolvers();
+    const call = channel.open(pathOf(method), {
+      onMessage: answered.resolve,
+      onStatus: (_code, message) => answered.resolve(this.ends[name] = message),
+    }, isStrict ? [REQUIRE_LEADER] : []);
+    if (request !== undefined) call.send(toBinary(method.input, create(method.input, request)));
+    if (request !== undefined && method.methodKind !== "bidi_streaming") call.end();
+    this.#add(name, () => channel.close());
+    return { answered: answered.promise };
+  }
+
+  json(name, url, path) {
+    const request = http.request(url + path, { method: "POST", headers: JSON_HEADERS }, async (response) => {
+      const lines = await response.setEncoding("utf8").toArray().catch(() => []);
+      this.ends[name] = /etcdserver: [\w ]+/.exec(lines.join(""))?.[0] ?? lines.join("");
+    });
+    request.on("error", () => {});
+    request.flushHeaders();
+    this.#add(name, () => request.destroy());
+  }
+
+  async webSocket(name, url, path) {
+    const socket = new WebSocket(url + path, { headers: JSON_HEADERS });
+    socket.on("message", (line) => this.ends[name] = /etcdserver: [\w ]+/.exec(line)?.[0] ?? `${line}`);
+    this.#add(name, () => socket.terminate());
+    await once(socket, "open");
+  }
+
+  #add(name, close) {
+    this.ends[name] = null;
+    this.#closers.push(close);
+  }
+
+  kill() {
+    return Promise.resolve(this.#closers.forEach((close) => close()));
+  }
+}
+
+/** Opens every streaming call that requires a leader, by gRPC, JSON and WebSocket. */
+async function openAll(calls, url) {
+  for (const method of STREAMING) {
+    const name = `${method.name} at ${url}`, path = JSON_PATHS[method.name];
+    assert(path !== undefined, `JSON_PATHS lacks ${method.name}`);
+    calls.grpc(`${name}, idle`, url, method);
+    if (method.name in REQUESTS) await calls.grpc(name, url, method, REQUESTS[method.name]).answered;
+    if (path === null) continue;
+    calls.json(`${name}, JSON`, url, path);
+    await calls.webSocket(`${name}, WebSocket`, url, path);
+  }
+}
+
+async function post({ clientUrl }, path, body) {
+  const response = await fetch(`${clientUrl}/v3/${path}`, { method: "POST", body: JSON.stringify(body) });
+  return await response.json();
+}
+
+function withThreeMembers(flags, body) {
+  return withBench(async (bench) => {
+    await using cluster = await startTemporaryCluster(placementOf([3]), { flags });
+    const leader = await eventually("a leader", () => cluster.leader());
+    await post(leader, "lease/grant", { ID: `${LEASE}`, TTL: 600 });
+    await post(leader, "election/campaign", { name: btoa("boss"), lease: `${LEASE}` });
+    const [victim, other] = cluster.members.filter((member) => member !== leader);
+    const isolate = () =>
+      cluster.act([leader, other].map(({ name }) => ({ kind: "cutBoth", a: victim.name, b: name })));
+    const relay = async (command, ...members) => {
+      const address = `127.0.0.1:${freePorts(1)[0][0]}`,
+        endpoints = members.map(({ clientUrl }) => clientUrl);
+      await bench.member([command, "start", `--listen-addr=${address}`, `--endpoints=${endpoints}`])
+        .printed(/ready to proxy/);
+      return `http://${address}`;
+    };
+    await body({ bench, cluster, leader, victim, other, isolate, relay });
+  });
+}
+
+const HALF_SECOND = ["--heartbeat-interval=50", "--election-timeout=500"];
+
+Deno.test("at a member that is cut off, every stream that requires a leader ends, and nothing else does", () =>
+  withThreeMembers(HALF_SECOND, async ({ bench, cluster, leader, victim, isolate, relay }) => {
+    const [strict, staying] = [bench.keep(new Calls()), bench.keep(new Calls())];
+    const [grpcProxy, gateway] = await Promise.all([relay("grpc-proxy", victim), relay("gateway", victim)]);
+    await openAll(strict, victim.clientUrl);
+    await openAll(strict, gateway);
+    // Like etcd's, the proxy has no RangeStream.
+    for (const method of STREAMING.filter((method) => method !== KV.method.rangeStream)) {
+      strict.grpc(`${method.name} by proxy, idle`, grpcProxy, method);
+      if (!(method.name in REQUESTS)) continue;
+      await strict.grpc(`${method.name} by proxy`, grpcProxy, method, REQUESTS[method.name]).answered;
+    }
+    await post(leader, "lease/grant", { ID: "8", TTL: 600 });
+    const waiters = [];
+    for (const url of [victim.clientUrl, grpcProxy]) {
+      for (const method of STREAMING.filter(({ name }) => name in REQUESTS)) {
+        await staying.grpc(`${method.name} at ${url}`, url, method, REQUESTS[method.name], false).answered;
+      }
+      waiters.push(staying.grpc(`Lock at ${url}`, url, Lock.method.lock, { name: utf8("boss"), lease: 8n }));
+    }
+    await eventually(
+      "the waiters",
+      async () => (await post(victim, "kv/range", { key: btoa("boss/8") })).kvs ?? null,
+    );
+
+    await isolate();
+    await eventually(
+      "the streams' ends",
+      () => Promise.resolve(!Object.values(strict.ends).includes(null) || null),
+    )
+      .catch(() => {});
+
+    assert(STREAMING.length >= 5);
+    assert.deepEqual(Object.entries(strict.ends).filter(([, end]) => end !== NO_LEADER), []);
+    assert.deepEqual(Object.entries(staying.ends).filter(([, end]) => end !== null), []);
+    for (const method of [...STREAMING, Lock.method.lock]) {
+      assert.equal(await strict.grpc("new", victim.clientUrl, method, {}).answered, NO_LEADER, method.name);
+    }
+    await cluster.act([{ kind: "heal" }]);
+    await post(leader, "lease/revoke", { ID: `${LEASE}` });
+    for (const { answered } of waiters) assert(await answered instanceof Uint8Array);
+  }));
+
+Deno.test("grpc-proxy and ctl move their renewals away from a member that is cut off", () =>
+  withThreeMembers(HALF_SECOND, async ({ bench, cluster, leader, victim, other, isolate, relay }) => {
+    const calls = bench.keep(new Calls()), grpcProxy = await relay("grpc-proxy", victim, other);
+    await calls.grpc("first", grpcProxy, Lease.method.leaseKeepAlive, { ID: LEASE }, false).answered;
+    // ctl takes the first member that answers. Its command timeout would outlast the lease.
+    const flags = [`--endpoints=${victim.clientUrl},${other.clientUrl}`, "--command-timeout=60s"];
+    await cluster.act([{ kind: "pause", member: other.name }]);
+    const holder = bench.run(CTL[0], [...CTL.slice(1), ...flags, "lock", "--ttl=9", "job"]);
+    await holder.printed(/job\/\w+\n/);
+    await cluster.act([{ kind: "resume", member: other.name }]);
+
+    await isolate();
+    const renewal = calls.grpc("second", grpcProxy, Lease.method.leaseKeepAlive, { ID: LEASE }, false);
+    const { ID } = await eventually("a lease", async () => {
+      const granted = await post(leader, "lease/grant", { TTL: 10 });
+      return granted.ID ? granted : null;
+    });
+    await eventually(
+      "its expiry",
+      async () => (await post(leader, "lease/timetolive", { ID })).TTL === "-1" || null,
+    );
+
+    assert(await renewal.answered instanceof Uint8Array);
+    assert.deepEqual(calls.ends, { first: null, second: null });
+    assert.equal((await post(leader, "kv/range", { key: btoa("job/"), range_end: btoa("job0") })).count, "1");
+  }));
+
+Deno.test("ten failovers end no stream that requires a leader", () =>
+  withThreeMembers([], async ({ bench, cluster }) => {
+    const calls = bench.keep(new Calls());
+    for (const { clientUrl } of cluster.members) await openAll(calls, clientUrl);
+
+    for (let round = 0; round < 10; round++) {
+      const leader = await eventually("a leader", () => cluster.leader());
+      await cluster.act([{ kind: "pause", member: leader.name }]);
+      const successor = await eventually("a successor", () => cluster.leader());
+      await cluster.act([{ kind: "resume", member: leader.name }]);
+      await eventually(
+        "a read at the former leader",
+        async () => (await post(leader, "kv/range", { key: "YQ==" })).header ?? null,
+      );
+      assert.notEqual(successor, leader);
+    }
+
+    assert.deepEqual(Object.entries(calls.ends).filter(([, end]) => end !== null), []);
+  }));
