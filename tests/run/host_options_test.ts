@@ -24,7 +24,7 @@ import { tryWrites } from "#core/teaching/sizing/measured/writes.ts";
 import { SimulatedTab } from "../support/simulated_tab/tab.ts";
 
 /** What a host can or cannot do. core/member/options.ts gives the reason for each. */
-const HOST_OPTIONS = ["reportsSnapshots", "holdsEarlyReads", "trace", "tracesFacts"];
+const HOST_OPTIONS = ["reportsSnapshots", "holdsEarlyReads", "hashesPlainPasswords", "trace", "tracesFacts"];
 const IDENTITY = ["id", "clusterId", "name", "clientUrls", "bootstrap", "seed", "startId"];
 /** What a user chooses, by a flag or in a plan. */
 // deno-fmt-ignore

@@ -20,6 +20,7 @@ import type { Reader } from "./diagnosis/cluster_watch.ts";
 import type { Log } from "./process/log.ts";
 import { logIdentity } from "#core/member/wal/log_identity.ts";
 import type { ListenAddress } from "./net/listen.ts";
+import { readEtcdPeers } from "./peer/etcd_peers_file.ts";
 import { PeerHttp } from "./peer/peer_http.ts";
 import { proxyTls, startProxy, storedPeerUrls } from "./proxy/proxy_mode.ts";
 import { type Refusal, refusal, refusalFor } from "#core/base/refusal.ts";
@@ -201,8 +202,11 @@ async function runStored(
       seed: crypto.getRandomValues(new Uint32Array(1))[0]!,
       startId: newStartId(),
     }),
+    hashesPlainPasswords: true,
     ...(special.raft ? { raft: special.raft } : {}),
   };
+  const etcdPeers = readEtcdPeers(config.dataDir);
+  if (etcdPeers.kind === "refused") return etcdPeers;
   const recovered = recoverStored(config, options, { stored, identity });
   if (recovered.kind === "refused") return recovered;
   const { forced, ...recovery } = recovered;
@@ -236,6 +240,7 @@ async function runStored(
     disk,
     options,
     isRestart,
+    storedEtcdPeers: etcdPeers.versions,
     isUnlisted: special.isUnlisted ?? false,
     isByHand: special.isUnlisted === true || special.reader?.isTerminal === true,
     data: special.reader && dataIdentityOf(options.id, special.reader.readCreatedAtMs()),

@@ -14,6 +14,7 @@ import { withPages } from "./http2/pages.ts";
 import { ServerConnection } from "./http2/server_connection.ts";
 import { pagePolicy } from "./net/page_policy.ts";
 import type { Log } from "./process/log.ts";
+import type { EtcdPeers } from "./peer/etcd_peers.ts";
 import type { PeerHttp } from "./peer/peer_http.ts";
 import type { SignedTokens } from "./credentials/signed_tokens.ts";
 import { commonNameOf } from "./credentials/tls_files.ts";
@@ -68,16 +69,15 @@ export class MemberServices {
   readonly #trace: TraceStream | null;
   readonly #faults: FaultControl;
   readonly #pages: MonitoringParts;
-  /** Whether this start has met an entry that only etcd can apply, such as a v2 write. */
-  #hasSkipped: boolean;
 
   constructor(
     parts: ServedMember,
     driver: MemberDriver,
-    { findLagging, ...state }: {
+    { findLagging, etcdPeers, ...state }: {
       readonly versions: () => Versions;
       readonly leaderChangeCount: () => number;
       readonly findLagging: FindLagging;
+      readonly etcdPeers: Pick<EtcdPeers, "hasAny" | "hasEtcd34">;
     },
   ) {
     const { config, member, options, network, tokens, namesUsers } = parts;
@@ -90,15 +90,9 @@ export class MemberServices {
       tokens,
       release: config.release,
       callCounts: new GrpcCallCounts(config.recent.hasExtensiveMetrics),
-      hasPeersOfEtcd34: () => network.hasPeersOfEtcd34,
+      hasPeersOfEtcd34: () => etcdPeers.hasEtcd34,
     });
     const { clusterId } = options;
-    this.#hasSkipped = parts.outputs.some(isSkipped);
-    // After a restart, an etcd peer that is down is known only by its entries.
-    const mayHaveEtcdPeer = () =>
-      network.peerPrograms.some((program) =>
-        program === "etcd" || (program === "unknown" && this.#hasSkipped)
-      );
     this.#v2 = new V2Api({
       clusterId,
       driver,
@@ -106,7 +100,7 @@ export class MemberServices {
       api: this.#api,
       bcryptCost,
       namesUsers,
-      mayHaveEtcdPeer,
+      hasEtcdPeer: () => etcdPeers.hasAny,
     });
     this.#gateway = new JsonGateway({
       host: this.#api,
@@ -233,7 +227,6 @@ export class MemberServices {
   onStep(inputs: readonly Input[], outputs: readonly Output[]): void {
     this.#trace?.addStep(inputs, outputs);
     this.#faults.onStep();
-    this.#hasSkipped ||= outputs.some(isSkipped);
     try {
       this.#v2.onStep();
     } catch (error) {
@@ -257,8 +250,4 @@ export class MemberServices {
     this.#trace?.close();
     await Promise.all([clientPort, httpPort, metricsPort, this.#faults].map((port) => port.close()));
   }
-}
-
-function isSkipped({ kind }: Output): boolean {
-  return kind === "skipped";
 }

@@ -1,4 +1,5 @@
-// Users, roles and permissions. Only applied entries change them, so they are the same on every member.
+// Users, roles and permissions. Only applied entries change them, so they are the same on every member, apart
+// from the salt of a password that each member hashes itself.
 // Mirrors etcd 3.4's auth/store.go, including its errors. Tokens are not part of it: each member keeps its
 // own (member/clients/simple_tokens.ts).
 
@@ -12,6 +13,7 @@ import {
   type AuthAnswer,
   type AuthInfo,
   type AuthRequest,
+  isPasswordHash,
   type PasswordRecord,
   type Permission,
   type PermissionType,
@@ -150,6 +152,22 @@ export class AuthStore {
     if (!user) return ETCD_ERRORS.authFailed;
     if (user.noPassword) return ETCD_ERRORS.noPasswordUser;
     return { kind: "password", passwordHash: user.passwordHash, authRevision: this.#revision };
+  }
+
+  /** The users whose `passwordHash` is still the password, as it came in an entry of etcd 3.4. */
+  usersWithPlainPassword(): readonly User[] {
+    return [...this.#users.values()].filter(({ passwordHash, noPassword }) =>
+      !isPasswordHash(passwordHash) && !(noPassword && passwordHash === "")
+    );
+  }
+
+  /** Does nothing if the password has changed meanwhile. It accepts the same logins, so the revision stays. */
+  replacePlainPassword(
+    name: string,
+    { plain, hash }: { readonly plain: string; readonly hash: string },
+  ): void {
+    const user = this.#users.get(name);
+    if (user?.passwordHash === plain) this.#users.set(name, { ...user, passwordHash: hash });
   }
 
   // --- Permission checks

@@ -38,6 +38,22 @@ export interface Permission {
   readonly rangeEnd: Uint8Array;
 }
 
+export interface NewPassword {
+  readonly passwordHash: string;
+  /**
+   * What etcd 3.4 makes the password, as it knows no hashes in the log; see wire/password_entry.ts. Only the server
+   * sets it, because only the server has such peers.
+   */
+  readonly passwordFor34?: string;
+}
+
+/** bcrypt's text form, such as "$2b$10$" and 53 characters. */
+const PASSWORD_HASH = /^\$2[abxy]?\$\d\d\$[./A-Za-z0-9]{53}$/;
+
+export function isPasswordHash(text: string): boolean {
+  return PASSWORD_HASH.test(text);
+}
+
 /** Changes and reads of users and roles, all in the order of the log. */
 export type AuthRequest =
   | { readonly kind: "authEnable" | "authDisable" | "userList" | "roleList" }
@@ -47,13 +63,8 @@ export type AuthRequest =
    * The password is hashed before the request enters the log, so that all members store the same hash and no
    * password is in the log. (etcd does so since 3.5; in 3.4 each member hashes it when it applies the entry.)
    */
-  | {
-    readonly kind: "userAdd";
-    readonly name: string;
-    readonly passwordHash: string;
-    readonly noPassword: boolean;
-  }
-  | { readonly kind: "userChangePassword"; readonly name: string; readonly passwordHash: string }
+  | { readonly kind: "userAdd"; readonly name: string; readonly noPassword: boolean } & NewPassword
+  | { readonly kind: "userChangePassword"; readonly name: string } & NewPassword
   | { readonly kind: "userGet" | "userDelete"; readonly name: string }
   | { readonly kind: "userGrantRole" | "userRevokeRole"; readonly name: string; readonly role: string }
   | { readonly kind: "roleAdd" | "roleGet" | "roleDelete"; readonly name: string }

@@ -86,10 +86,11 @@ export class Snapshots {
     if (machine.applied - lastIndex >= this.#options.snapshotCount) this.take(machine, raft);
   }
 
-  /** Does nothing while another snapshot waits for the disk, or during a compaction. */
+  /** Does nothing while another snapshot waits for the disk, during a compaction, or until passwords are hashed. */
   take(machine: StateMachine, raft: Raft): void {
     const { applied } = machine;
     if (this.#state.unsaved || this.#saving || machine.kv.isCompacting) return;
+    if (this.#options.hashesPlainPasswords && machine.auth.usersWithPlainPassword().length > 0) return;
     const snapshot = snapshotOf(machine, presentMeta(machine, raft));
     if (this.#writesAtOnce && piecesOf(snapshot) === null) this.#state.unsaved = snapshot;
     else this.#saving = new SnapshotSaving(snapshot, walIdentityOf(this.#options));

@@ -1,10 +1,10 @@
 // The requests of the Auth service as they are in the log: the service's own messages, and
-// InternalAuthenticateRequest. Where a message has a password, the log has its hash.
+// InternalAuthenticateRequest. password_entry.ts explains the two fields for a password.
 
 import { create, fromBinary, type MessageInitShape, toBinary } from "@bufbuild/protobuf";
 import { base64Decode, base64Encode } from "@bufbuild/protobuf/wire";
 import type { Role, User } from "../auth/auth_store.ts";
-import type { AuthRequest, Permission, PermissionType } from "../auth/requests.ts";
+import type { AuthRequest, NewPassword, Permission, PermissionType } from "../auth/requests.ts";
 import { fromUtf8, utf8 } from "../../base/bytes.ts";
 import { invert } from "./integers.ts";
 import { decodeOrExplain, type Malformed, MalformedBytes } from "./malformed.ts";
@@ -51,8 +51,8 @@ export function authToWire(request: AuthRequest, hashedApart: boolean): AuthFiel
     case "authenticate":
       return { authenticate: { name: request.name, simpleToken: request.simpleToken } };
     case "userAdd": {
-      const { name, passwordHash, noPassword } = request;
-      return { authUserAdd: { name, ...passwordFields(passwordHash, hashedApart), options: { noPassword } } };
+      const { name, noPassword } = request;
+      return { authUserAdd: { name, ...passwordFields(request, hashedApart), options: { noPassword } } };
     }
     case "userGet":
       return { authUserGet: { name: request.name } };
@@ -62,7 +62,7 @@ export function authToWire(request: AuthRequest, hashedApart: boolean): AuthFiel
       return { authUserDelete: { name: request.name } };
     case "userChangePassword":
       return {
-        authUserChangePassword: { name: request.name, ...passwordFields(request.passwordHash, hashedApart) },
+        authUserChangePassword: { name: request.name, ...passwordFields(request, hashedApart) },
       };
     case "userGrantRole":
       return { authUserGrantRole: { user: request.name, role: request.role } };
@@ -91,8 +91,11 @@ interface PasswordFields {
   readonly hashedPassword?: string;
 }
 
-function passwordFields(passwordHash: string, hashedApart: boolean): PasswordFields {
-  return hashedApart ? { hashedPassword: base64Encode(utf8(passwordHash)) } : { password: passwordHash };
+function passwordFields({ passwordHash, passwordFor34 }: NewPassword, hashedApart: boolean): PasswordFields {
+  const hashedPassword = base64Encode(utf8(passwordHash));
+  if (passwordFor34 !== undefined) return { password: passwordFor34, hashedPassword };
+  // A tab or the simulator, whose stored runs have these bytes. Its log never reaches an etcd.
+  return hashedApart ? { hashedPassword } : { password: passwordHash };
 }
 
 /** @throws MalformedBytes */

@@ -10,20 +10,10 @@
 import assert from "node:assert/strict";
 import { releaseTests } from "../../support/etcd_releases.ts";
 import { etcdctl } from "../../support/etcdctl.ts";
-import { freePorts, MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { baseMemberFlags, withBench } from "../../support/tools.ts";
 import { assertNoWritesLost, putMany, Writers } from "../write_load.ts";
+import { BLOCKS, FAST_SETTINGS, pagePorts, runCommands } from "./moving_page.ts";
 
-const PAGE = Deno.readTextFileSync(new URL("../../../docs/moving.md", import.meta.url));
-/** Deno's cache stays where it is while the shell has a home of its own. */
-const DENO_DIR = Deno.env.get("DENO_DIR") ?? `${Deno.env.get("HOME")}/.cache/deno`;
-/** Short timers, and no wait before each change: the test is about the writes. */
-const FAST_SETTINGS = Deno.args.includes("--as-typed") ? [] : [
-  "--heartbeat-interval=50",
-  "--election-timeout=500",
-  "--strict-reconfig-check=false",
-  "--snapshot-count=1000",
-];
 /** The limit that the page states. A tighter one would measure how busy the machine is. */
 const PAUSE_MS_MAX = 8_000;
 const ROUND_COUNT = Deno.args.includes("--rounds") ? Number(Deno.args[Deno.args.indexOf("--rounds") + 1]) : 1;
@@ -33,8 +23,7 @@ releaseTests(
   async ({ program, ourFlags }) => {
     for (let round = 0; round < ROUND_COUNT; round++) {
       await withBench(async (bench) => {
-        const [functions, there, back] = [...PAGE.matchAll(/```sh\n([^]*?)```/g)].map(([, block]) => block!);
-        const pairs = consecutivePorts(6), portPairs = pairs.slice(0, 3);
+        const pairs = pagePorts(), portPairs = pairs.slice(0, 3);
         const cluster = portPairs.map(([, peer], i) => `infra${i + 1}=http://127.0.0.1:${peer}`).join(",");
         const members = portPairs.map((ports, i) =>
           bench.run(program, [
@@ -43,28 +32,16 @@ releaseTests(
           ])
         );
         await Promise.all(members.map((member) => member.printed(/ready to serve client requests/)));
-        // The page's ports are those of a machine where nothing else runs.
-        const typed = [2379, 22379, 32379, 3379, 4379, 5379];
-        const here = (text: string) =>
-          text.replace(/\b(?:\d?2|[345])379\b/g, (port) => String(pairs[typed.indexOf(Number(port))]![0]))
-            .replace(/ etcd$/gm, ["", program, ...FAST_SETTINGS].join(" "))
-            .replace(/ bin\/etcd$/gm, ["$&", ...ourFlags, ...FAST_SETTINGS].join(" "));
         const endpoints = pairs.map(([client]) => `127.0.0.1:${client}`);
         if (ROUND_COUNT > 1) await putMany(endpoints[0]!, 7_000);
         const writers = new Writers({ endpoints }, 16);
         writers.start();
 
-        // Members that the shell has started end with it.
-        const script = `trap 'kill $(jobs -p)' EXIT\n${here(functions! + there! + back!)}echo moved\nread -r`;
-        const shell = new MemberProcess("bash", ["-c", script], { HOME: bench.root, DENO_DIR }, {
-          stdin: "piped",
+        await runCommands(bench, BLOCKS.functions + BLOCKS.toFlotilla + BLOCKS.toEtcd, {
+          pairs,
+          program,
+          ourFlags,
         });
-        bench.keep({ kill: () => shell.kill("SIGTERM") });
-        // Each replacement has its own deadline. As typed, the six take about as long as one deadline.
-        for (let count = 1; count <= typed.length; count++) {
-          await shell.printed(new RegExp(`^(?:[^]*?removed from cluster){${count}}`));
-        }
-        await shell.printed(/^moved$/m);
         await writers.stop();
 
         const last = endpoints.slice(0, 3);
@@ -86,13 +63,3 @@ releaseTests(
     }
   },
 );
-
-/** Pairs of a port and the next one. */
-function consecutivePorts(count: number): [number, number][] {
-  const pairs: [number, number][] = [];
-  while (pairs.length < count) {
-    const [pair] = freePorts(1) as [[number, number]];
-    if (pair[1] === pair[0] + 1) pairs.push(pair);
-  }
-  return pairs;
-}

@@ -113,7 +113,7 @@ Deno.test("a client that may not ask is refused before it has sent its body", as
     read: () => ({ kind: "range", kvs: [], revision: 1 }),
   };
   const api = { request: (_request, _who, onAnswer) => onAnswer({ kind: "error", message: "no token" }) };
-  const v2 = new V2Api({ clusterId: "1".repeat(16), member, api, mayHaveEtcdPeer: () => false });
+  const v2 = new V2Api({ clusterId: "1".repeat(16), member, api, hasEtcdPeer: () => false });
   const relay = createHttpRelay({ isReadonly: true, policy: {}, tls: {} });
   const handle = (exchange) => {
     if (exchange.path.startsWith("/v2/")) return v2.answer(exchange);

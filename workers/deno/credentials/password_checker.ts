@@ -2,12 +2,13 @@
 // core/member/auth/requests.ts)
 
 import { ETCD_ERRORS, type EtcdError, isEtcdError } from "#core/base/etcd_error.ts";
-import type { Credentials } from "#core/member/auth/requests.ts";
+import type { Credentials, NewPassword } from "#core/member/auth/requests.ts";
 import type { MemberPort } from "#core/etcd/api/stream_services.ts";
 import type { PasswordRequest } from "#core/etcd/api/unary_method.ts";
 import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import { Passwords } from "./passwords.ts";
 import type { SignedTokens } from "./signed_tokens.ts";
+import { placeholderPassword } from "./stored_password.ts";
 
 /** Limit of passwords that are being hashed or checked. Further ones are refused. */
 const PENDING_COUNT_MAX = 256;
@@ -21,21 +22,21 @@ export class PasswordChecker {
   readonly #cost: number;
   readonly #tokens: SignedTokens | null;
   readonly #passwords = new Passwords();
-  readonly #mustStayPlain: () => boolean;
+  readonly #hasPeersOfEtcd34: () => boolean;
   #pendingCount = 0;
 
   /**
    * @param cost of bcrypt: the number of rounds is 2 to this power; 4 to 31.
    * @param tokens signs tokens; null for simple tokens.
-   * @param mustStayPlain whether a member of etcd 3.4 will hash the password itself; see stored_password.ts.
+   * @param hasPeersOfEtcd34 those need the password itself; see core/member/wire/password_entry.ts.
    */
   constructor(
     member: Pick<MemberPort, "request">,
     cost: number,
     tokens: SignedTokens | null,
-    mustStayPlain: () => boolean = () => false,
+    hasPeersOfEtcd34: () => boolean = () => false,
   ) {
-    this.#mustStayPlain = mustStayPlain;
+    this.#hasPeersOfEtcd34 = hasPeersOfEtcd34;
     this.#member = member;
     this.#cost = cost;
     this.#tokens = tokens;
@@ -77,21 +78,32 @@ export class PasswordChecker {
       case "authenticateBy":
         return await this.#authenticate(name, password, isCancelled);
       case "userAddWith": {
-        const passwordHash = await this.#stored(password);
+        const logged = await this.#logged(password);
+        if ("kind" in logged) return logged;
         return await this.#requestMember(
-          { kind: "userAdd", name, passwordHash, noPassword: false },
+          { kind: "userAdd", name, ...logged, noPassword: false },
           credentials,
         );
       }
       case "passwordTo": {
-        const passwordHash = await this.#stored(password);
-        return await this.#requestMember({ kind: "userChangePassword", name, passwordHash }, credentials);
+        const logged = await this.#logged(password);
+        if ("kind" in logged) return logged;
+        return await this.#requestMember({ kind: "userChangePassword", name, ...logged }, credentials);
       }
     }
   }
 
-  async #stored(password: string): Promise<string> {
-    return this.#mustStayPlain() ? password : await this.#passwords.hash(password, this.#cost);
+  /** The password as its entry will hold it. */
+  async #logged(password: string): Promise<NewPassword | EtcdError> {
+    const passwordHash = await this.#passwords.hash(password, this.#cost);
+    // After a linearizable read, the member list is current and a quorum has answered. Without it, an entry with
+    // only a hash could wait in the log for an etcd 3.4 that has yet to start.
+    const confirmed = await this.#requestMember({ kind: "authStatus" }, { kind: "member" });
+    if (isEtcdError(confirmed)) return confirmed;
+    if (!this.#hasPeersOfEtcd34()) return { passwordHash, passwordFor34: placeholderPassword() };
+    // An empty field would mean that the password is left out. bcrypt ends a password with a zero byte and repeats
+    // it, so a single zero byte has the same hashes as the empty password.
+    return { passwordHash, passwordFor34: password === "" ? "\0" : password };
   }
 
   /** Try once more when users or roles changed meanwhile, because the password may have changed with them. */

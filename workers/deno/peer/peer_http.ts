@@ -13,7 +13,6 @@
 
 import type http from "node:http";
 import type net from "node:net";
-import { hasEntriesOf35 } from "#core/base/versions.ts";
 import { type ClusterId, type MemberId, shortId } from "#core/base/ids.ts";
 import type { MemberAddress, MemberInfo } from "#core/member/io.ts";
 import type { Network } from "#core/member/ports.ts";
@@ -34,6 +33,7 @@ import type { Refusal } from "#core/base/refusal.ts";
 import type { WarnOfTls } from "../credentials/rejections.ts";
 import type { TlsSides } from "../credentials/tls_files.ts";
 import { tlsServer } from "../credentials/tls_server.ts";
+import type { Program } from "./etcd_peers.ts";
 import { ForeignCallers } from "./foreign_callers.ts";
 import { InjectedFaults } from "./injected_faults.ts";
 import { readBody } from "../net/read_body.ts";
@@ -211,16 +211,9 @@ export class PeerHttp implements Network {
     return [...this.#links.values()].map(({ version }) => version);
   }
 
-  /** Whether another member is a real etcd of a release before 3.5. */
-  get hasPeersOfEtcd34(): boolean {
-    return [...this.#links.values()].some(({ isEtcd, version }) => isEtcd && !hasEntriesOf35(version));
-  }
-
-  /** What each peer was when it last answered. */
-  get peerPrograms(): readonly ("etcd" | "flotilla" | "unknown")[] {
-    return [...this.#links.values()].map(({ isEtcd, version }) =>
-      isEtcd ? "etcd" : version === null ? "unknown" : "flotilla"
-    );
+  /** The other members, including one that has dialled before this member's list has it. */
+  get peers(): readonly MemberId[] {
+    return [...this.#links.keys()];
   }
 
   send(to: MemberId, frame: Uint8Array): void {
@@ -376,13 +369,16 @@ export class PeerHttp implements Network {
       return this.#refuse(response, 412, "to field mismatch");
     }
     const { "user-agent": agent = "", "x-server-version": version } = request.headers;
-    if (agent.startsWith("Go-http-client") && events.admitsEtcd?.(String(version)) === false) {
+    const isEtcd = agent.startsWith("Go-http-client");
+    if (isEtcd && events.admitsEtcd?.(String(version)) === false) {
       // This callback stops the member, so it runs only after the response is sent.
       response.once("close", () => events.onEtcdRefused?.(String(version)));
       return this.#refuse(response, 412, "incompatible version");
     }
     const from = (streamFrom ?? String(request.headers["x-server-from"] ?? "")).padStart(16, "0") as MemberId;
     if (events.isRemoved(from)) return this.#refuse(response, 410, `member ${shortId(from)} was removed`);
+    const program: Program = isEtcd ? { kind: "etcd", version: String(version) } : { kind: "flotilla" };
+    if (this.#links.has(from)) events.onProgram?.(from, program);
     const traffic = this.#links.get(from)?.traffic;
     if (traffic !== undefined) traffic.receivedBytes += Number(request.headers["content-length"] ?? 0);
     if (name === "snapshot") return this.#receiveSnapshot(request, response);

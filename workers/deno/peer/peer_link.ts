@@ -39,6 +39,7 @@ import {
   LINK_HEARTBEAT,
   SILENCE_MS_MAX,
 } from "./peer_frames.ts";
+import type { Program } from "./etcd_peers.ts";
 import { AppendPace } from "./append_pace.ts";
 import { EntryPace } from "./entry_pace.ts";
 import { askLeader } from "./leader_requests.ts";
@@ -59,6 +60,8 @@ export interface LinkEvents {
   readonly onSnapshotSent: (peer: MemberId, ok: boolean) => void;
   /** A peer reports that this member was removed. */
   readonly onRemoved: () => void;
+  /** A peer has shown what it is. Called before its messages are passed on. */
+  readonly onProgram?: (peer: MemberId, program: Program) => void;
   /** Whether to exchange messages with a real etcd of this version. Left out: with any. */
   readonly admitsEtcd?: (version: string) => boolean;
   /** Called after a connection was rejected because `admitsEtcd` returned false. */
@@ -158,11 +161,6 @@ export class PeerLink {
     this.#entryPace = entriesEveryMs > 0 ? new EntryPace(entriesEveryMs, (frame) => this.#send(frame)) : null;
     this.#heartbeatTimer = setInterval(() => this.#sendHeartbeat(), HEARTBEAT_MS);
     this.#dial();
-  }
-
-  /** Whether the peer is a real etcd. */
-  get isEtcd(): boolean {
-    return this.#isEtcd;
   }
 
   /** The etcd release that the peer names; null until it has answered once. */
@@ -357,6 +355,8 @@ export class PeerLink {
       this.#context.events.onEtcdRefused?.(this.#version ?? "");
       return this.#hangUp(null);
     }
+    const program: Program = this.#isEtcd ? { kind: "etcd", version: this.#version } : { kind: "flotilla" };
+    this.#context.events.onProgram?.(this.peer, program);
 
     // The peer is reachable. If it cannot dial this member, POST works again.
     this.#unreachable = false;

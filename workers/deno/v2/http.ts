@@ -35,7 +35,7 @@ export interface V2Parts {
   readonly bcryptCost: number;
   /** Whether the common name of a client's certificate is its user. */
   readonly namesUsers: boolean;
-  readonly mayHaveEtcdPeer: () => boolean;
+  readonly hasEtcdPeer: () => boolean;
 }
 
 export class V2Api {
@@ -72,7 +72,7 @@ export class V2Api {
     };
     try {
       if (!isKeysPath(path)) return send(response, await this.#replyTo(exchange, readText));
-      if (this.#parts.mayHaveEtcdPeer()) throw new V2Refusal(501, BESIDE_ETCD);
+      if (this.#parts.hasEtcdPeer()) throw new V2Refusal(501, BESIDE_ETCD);
       await this.#keysHttp.answer(exchange, readText);
     } catch (error) {
       if (!(error instanceof V2Refusal || error instanceof V2Error)) throw error;

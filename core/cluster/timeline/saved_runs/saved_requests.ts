@@ -85,6 +85,9 @@ function operationsAt(depth: number): FieldsByKind<RequestOp> {
   return { ...SIMPLE_OPERATIONS, txn: { compare: v.array(COMPARE), success: branch, failure: branch } };
 }
 
+/** Only the server sets `passwordFor34`. */
+const NEW_PASSWORD = { passwordHash: v.string(), passwordFor34: v.optional(v.never()) };
+
 export const SAVED_REQUESTS: FieldsByKind<ClientRequest> = {
   ...operationsAt(0),
   compact: { revision: INT64, physical: v.boolean(), keepsDeletions: v.optional(v.boolean()) },
@@ -125,8 +128,8 @@ export const SAVED_REQUESTS: FieldsByKind<ClientRequest> = {
   passwordOf: { name: v.string() },
   mayAdminister: {},
   userList: {},
-  userAdd: { name: v.string(), passwordHash: v.string(), noPassword: v.boolean() },
-  userChangePassword: { name: v.string(), passwordHash: v.string() },
+  userAdd: { name: v.string(), ...NEW_PASSWORD, noPassword: v.boolean() },
+  userChangePassword: { name: v.string(), ...NEW_PASSWORD },
   userGet: { name: v.string() },
   userDelete: { name: v.string() },
   userGrantRole: { name: v.string(), role: v.string() },
