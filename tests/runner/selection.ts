@@ -63,6 +63,9 @@ const LONG_FORMS: readonly TestRun[] = [
   { file: "tests/tcp/against_etcd/etcdctl_e2e_test.ts", args: ["--check-perf"] },
   { file: "tests/tcp/against_etcd/mixed_cluster_e2e_test.ts", args: ["--megabytes", "300"] },
   { file: "tests/tcp/against_etcd/moving_e2e_test.ts", args: ["--as-typed", "--rounds", "20"] },
+  { file: "tests/tcp/against_etcd/moving_users_e2e_test.ts", args: ["--all"] },
+  { file: "tests/tcp/credentials/mixed_passwords_e2e_test.ts", args: ["--all"] },
+  { file: "tests/tcp/v2/hidden_store_e2e_test.ts", args: ["--all"] },
   { file: "tests/tcp/peer/rejoin_e2e_test.ts", args: ["--rounds", "50"] },
 ];
 

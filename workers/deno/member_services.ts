@@ -18,6 +18,7 @@ import type { EtcdPeers } from "./peer/etcd_peers.ts";
 import type { PeerHttp } from "./peer/peer_http.ts";
 import type { SignedTokens } from "./credentials/signed_tokens.ts";
 import { commonNameOf } from "./credentials/tls_files.ts";
+import { V3View } from "./v3_view/v3_view.ts";
 import { V2Api } from "./v2/http.ts";
 import type { DataIdentity, Versions } from "./version.ts";
 import { ApiHost } from "./api/api_host.ts";
@@ -85,6 +86,7 @@ export class MemberServices {
     this.#parts = parts;
     this.#api = new ApiHost({
       driver,
+      port: new V3View({ driver, member, progressMs: options.watchProgressMs }),
       member,
       bcryptCost,
       tokens,

@@ -260,7 +260,9 @@ const IGNORED: Readonly<Record<string, Defaults>> = {
     "peer-skip-client-san-verification": "false",
   },
   "runtime profiles are not supported": { "enable-pprof": "false" },
-  "keys of the v2 API are always in the v3 store, under __v2__/": { "experimental-enable-v2v3": "" },
+  "keys of the v2 API are always kept under __v2__/, which v3 clients do not see": {
+    "experimental-enable-v2v3": "",
+  },
   "the log has it until the next snapshot": { "experimental-enable-lease-checkpoint-persist": "false" },
   "not supported; nothing depends on it": {
     "experimental-warning-apply-duration": "100ms",

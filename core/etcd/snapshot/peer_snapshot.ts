@@ -40,7 +40,7 @@ export function toEtcdSnapshot(message: Message, hashOf?: PasswordHasher): EtcdS
   return {
     kind: "etcdSnapshot",
     message: encodeMessage({ ...message, snapshot }),
-    database: planBackend(machine, hashOf, { term: meta.term, confState }),
+    database: planBackend(machine, { hashOf, place: { term: meta.term, confState } }),
   };
 }
 

@@ -5,11 +5,10 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { concatBytes, equalBytes, inEqualPieces, toHex } from "../../base/bytes.ts";
 import type { StateMachine } from "../../member/replication/state_machine.ts";
-import type { PasswordHasher } from "./auth_buckets.ts";
 import { BboltFile } from "./bbolt_reader.ts";
 import { runToEnd, type Steps } from "../../base/steps.ts";
 import type { ByteSource } from "./bbolt_writer.ts";
-import { type BackendState, decodeBackend, planBackend } from "./etcd_backend.ts";
+import { type BackendOptions, type BackendState, decodeBackend, planBackend } from "./etcd_backend.ts";
 import { type InvalidFile, invalidFile, isInvalidFile } from "./invalid_file.ts";
 import { FILE_REASONS } from "./reasons.ts";
 
@@ -34,12 +33,9 @@ const PORTABLE_SHA256: NewSha256 = () => sha256.create();
  */
 export function planSnapshotFile(
   machine: StateMachine,
-  { hashOf, newSha256 = PORTABLE_SHA256 }: {
-    readonly hashOf?: PasswordHasher;
-    readonly newSha256?: NewSha256;
-  } = {},
+  { newSha256 = PORTABLE_SHA256, ...options }: BackendOptions & { readonly newSha256?: NewSha256 } = {},
 ): Steps<ByteSource> {
-  return withHash(planBackend(machine, hashOf), newSha256);
+  return withHash(planBackend(machine, options), newSha256);
 }
 
 /** The same snapshot in memory. */

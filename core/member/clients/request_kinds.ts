@@ -1,9 +1,20 @@
 // Groups of client requests that are served in the same way.
 
-import { isReadOnlyTxn, isSerializableTxn, type RangeRequest, type TxnRequest } from "../kv/requests.ts";
+import {
+  isReadOnlyTxn,
+  isSerializableTxn,
+  type RangeRequest,
+  type RequestOp,
+  type TxnRequest,
+} from "../kv/requests.ts";
 import { memberIdFor } from "../wire/etcd_ids.ts";
-import type { ClientRequest } from "../io.ts";
+import type { ClientRequest, RewrittenTxn } from "../io.ts";
 import type { ClusterMembers, MembershipChange } from "../membership/cluster_members.ts";
+
+/** The request as its client sent it. */
+export function originalOf(request: RequestOp | RewrittenTxn): RequestOp {
+  return "original" in request ? request.original : request;
+}
 
 /** Answered from the store, once a quorum has confirmed which index must be applied first. */
 export function isRead(request: ClientRequest): request is RangeRequest | TxnRequest {

@@ -174,37 +174,6 @@ Deno.test("malformed requests to the v2 keys are refused with an error, and the 
   });
 });
 
-Deno.test("a value written through v3 among the v2 keys is treated as absent, and causes no crash", async () => {
-  await withBench(async (bench) => {
-    const [[port, peer]] = freePorts(1) as [[number, number]];
-    await bench.member(singleMemberFlags(bench, "solo", [port, peer])).ready();
-    const put = async (key: string, value: string) => {
-      const body = JSON.stringify({ key: btoa(key), value: btoa(value) });
-      assert.equal((await fetch(`http://127.0.0.1:${port}/v3/kv/put`, { method: "POST", body })).status, 200);
-    };
-    await ask(port, ["PUT", "/d/good", { value: "1" }]);
-    // The response headers show that the wait is registered.
-    const received = await fetch(urlOf(port, "/d/good?wait=true"));
-
-    for (
-      const nonsense of ["garbage", "5", "null", "[]", "{}", "[1,2]", '{"node":null}', '{"node":{"key":5}}']
-    ) {
-      await put("__v2__/n/d/odd", nonsense);
-      await put("__v2__/e", nonsense);
-      assert.match(await ask(port, ["GET", "/d/odd"]), /^404 .*"errorCode":100/, nonsense);
-      assert.match(
-        await ask(port, ["GET", "/d"]),
-        /"nodes":\[\{"key":"\/d\/good","value":"1"[^{]*$/,
-        nonsense,
-      );
-    }
-    assert.match(await ask(port, ["PUT", "/d/odd", { value: "mended" }]), /^201 .*"value":"mended"/);
-    await ask(port, ["PUT", "/d/good", { value: "2" }]);
-
-    assert.equal((await received.json()).node.value, "2");
-  });
-});
-
 Deno.test("with authentication on, only root may use the v2 keys", async () => {
   await withBench(async (bench) => {
     const [[port, peer]] = freePorts(1) as [[number, number]];

@@ -8,6 +8,7 @@ import type { Steps } from "#core/base/steps.ts";
 import {
   ETCD_CALLS,
   type EtcdCall,
+  type MemberPort,
   openMemberCall,
   withCredentials,
 } from "#core/etcd/api/stream_services.ts";
@@ -41,6 +42,8 @@ export class ApiHost {
   readonly release: ReleaseName;
   /** Streaming and blocking calls, by path. */
   readonly calls: ReadonlyMap<string, EtcdCall>;
+  /** The member as its clients see it. */
+  readonly #port: MemberPort;
   readonly #member: Pick<Member, "leader" | "isLearner" | "machine">;
   readonly #passwords: PasswordChecker;
   readonly #tokens: SignedTokens | null;
@@ -48,6 +51,7 @@ export class ApiHost {
   constructor(
     parts: {
       readonly driver: MemberDriver;
+      readonly port: MemberPort;
       readonly member: Pick<Member, "leader" | "isLearner" | "machine">;
       readonly callCounts: GrpcCallCounts;
       readonly bcryptCost: number;
@@ -57,6 +61,7 @@ export class ApiHost {
     },
   ) {
     this.driver = parts.driver;
+    this.#port = parts.port;
     this.release = parts.release;
     this.#passwords = new PasswordChecker(
       parts.driver,
@@ -83,8 +88,8 @@ export class ApiHost {
     const credentials = this.#verified(clientHeaders.credentials);
     if ("password" in request) return this.#passwords.request(request, credentials, onAnswer);
     const send = () => {
-      const requestId = this.driver.request(request, onAnswer, credentials);
-      return () => this.driver.cancel(requestId);
+      const requestId = this.#port.request(request, onAnswer, credentials);
+      return () => this.#port.cancel(requestId);
     };
     // Deno reports sockets in no fixed order, so a peer that has just crashed could still count as connected.
     return isQuorumQuery(request) ? sendAfterIo(send) : send();
@@ -148,7 +153,7 @@ export class ApiHost {
     // Since 3.5, learners serve snapshots, so that backups put no load on voters.
     const isBackup = call.path === pathOf(Maintenance.method.snapshot) && this.release !== "3.4";
     if (this.#member.isLearner && !isBackup) return ETCD_ERRORS.notSupportedForLearner;
-    const member = withCredentials(this.driver, this.#verified(credentials));
+    const member = withCredentials(this.#port, this.#verified(credentials));
     return this.#refusalWithoutLeader(requireLeader) ?? openMemberCall(call, { member, requireLeader }, sink);
   }
 

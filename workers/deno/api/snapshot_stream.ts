@@ -9,6 +9,7 @@ import type { StateMachine } from "#core/member/replication/state_machine.ts";
 import { afterIo } from "../turns.ts";
 import { nativeSha256 } from "../process/sha256.ts";
 import { storedHash } from "../credentials/stored_password.ts";
+import { hasV2Authentication, V2_PREFIX } from "../v3_view/v2_layout.ts";
 import { Maintenance, type SnapshotResponse } from "#core/member/wire/gen/rpc_pb.ts";
 import { call, type CallReply } from "#core/member/wire/rpc.ts";
 
@@ -26,7 +27,13 @@ export function snapshotCall(machine: () => StateMachine): EtcdCall {
     let unackedCount = 0, onAck = () => {};
 
     async function send(): Promise<void> {
-      const plan = planSnapshotFile(machine(), { hashOf: storedHash, newSha256: nativeSha256 });
+      // No v3 login proves a right to the v2 store, which etcd's backups never hold.
+      const omittedPrefix = hasV2Authentication(machine().kv) ? V2_PREFIX : undefined;
+      const plan = planSnapshotFile(machine(), {
+        hashOf: storedHash,
+        omittedPrefix,
+        newSha256: nativeSha256,
+      });
       let planned = plan.next();
       for (; !planned.done; planned = plan.next()) {
         await new Promise<void>(afterIo);

@@ -7,6 +7,7 @@ import type { KeyValue } from "#core/member/kv/requests.ts";
 import type { Member } from "#core/member/member.ts";
 import type { LogCell } from "#core/member/view/view.ts";
 import { decodeLogCommand } from "#core/member/wire/request_codec.ts";
+import { V2_PREFIX } from "../v3_view/v2_layout.ts";
 
 /** More than a cell shows of a value. */
 const COMPARED_BYTES_MAX = 128;
@@ -22,7 +23,14 @@ export function shownCells(log: readonly LogCell[], shownIndex: LogIndex, member
     details?.kind === "compact" && safety === "applied"
   );
   const isCompacted = (cell: LogCell) => cell.index < (compaction?.index ?? 0) && !isStored(cell, member);
-  return log.map((cell) => cell.index > shownIndex || isCompacted(cell) ? withoutData(cell) : cell);
+  return log.map((cell) =>
+    cell.index > shownIndex || isCompacted(cell) || isOfV2(cell) ? withoutData(cell) : cell
+  );
+}
+
+/** v2 keys have their own authentication. The v2 API changes them only in transactions. */
+function isOfV2({ details }: LogCell): boolean {
+  return details?.kind === "txn" && details.key.startsWith(V2_PREFIX);
 }
 
 /** Whether a client can still read the key and the value that an applied cell shows. True if it shows neither. */

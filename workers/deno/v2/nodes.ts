@@ -1,9 +1,9 @@
 // The nodes of etcd's v2 store, and how the v3 store holds them. (etcdserver/api/v2store/node_extern.go)
 //
 // The v2 keys are in the member's KV store under a prefix, written by transactions. So they are in the log
-// and in snapshots, equal on all members, still there after a restart, and readable by every v3 tool, without
-// a separate store. etcd 3.4 does the same with --experimental-enable-v2v3. The v2 index is the revision: it
-// grows with every change and is equal on all members.
+// and in snapshots, equal on all members, and still there after a restart, without a separate store. etcd 3.4
+// does the same with --experimental-enable-v2v3. v3_view/ keeps them from v3 clients. The v2 index is the
+// revision: it grows with every change and is equal on all members.
 //
 //   __v2__/n/discovery/T            a directory
 //   __v2__/n/discovery/T/8e9e05…    a file
@@ -11,10 +11,11 @@
 
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import type { KeyValue } from "#core/member/kv/requests.ts";
+import { V2_PREFIX } from "../v3_view/v2_layout.ts";
 
-const NODE_PREFIX = "__v2__/n";
+const NODE_PREFIX = `${V2_PREFIX}n`;
 /** Holds a V2Event as JSON. Every change rewrites it. */
-export const EVENT_KEY: Uint8Array = utf8("__v2__/e");
+export const EVENT_KEY: Uint8Array = utf8(`${V2_PREFIX}e`);
 
 /** A node in a response. The fields are in etcd's order; missing ones are left out. */
 export interface V2Node {
@@ -70,7 +71,7 @@ export function encodeNode(value: string | null, createdIndex: number | null): U
   return utf8(JSON.stringify([createdIndex ?? CREATED_NOW, ...(value === null ? [] : [value])]));
 }
 
-/** Null for a pair that no v2 request has written, because any v3 client can write here. */
+/** Null for a pair that no v2 request has written, because v3 clients of etcd, or of an earlier release, can write here. */
 export function decodeNode({ key, value, modRevision }: KeyValue): StoredNode | null {
   const stored = parsed(value);
   const [created, text] = (Array.isArray(stored) ? stored : []) as unknown[];

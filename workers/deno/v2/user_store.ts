@@ -17,6 +17,7 @@ import {
   txnRequest,
 } from "#core/member/kv/requests.ts";
 import type { ClientRequest } from "#core/member/io.ts";
+import { ENABLED, V2_AUTH_PREFIX } from "../v3_view/v2_layout.ts";
 import { V2Refusal } from "./errors.ts";
 import type { V2Member } from "./key_store.ts";
 import {
@@ -33,8 +34,6 @@ import {
   withRootRole,
 } from "./users.ts";
 
-const PREFIX = "__v2__/a/";
-const ENABLED = "enabled";
 /** Attempts of a change. An attempt fails only when another client's change came in between. */
 const ATTEMPTS_MAX = 16;
 
@@ -167,7 +166,7 @@ export class V2UserStore {
 
   #namesIn(folder: Folder): string[] {
     const found = this.#range({ key: keyOf(`${folder}/`), rangeEnd: keyOf(`${folder}0`) });
-    return found.map(({ key }) => fromUtf8(key).slice(PREFIX.length + folder.length + 1));
+    return found.map(({ key }) => fromUtf8(key).slice(V2_AUTH_PREFIX.length + folder.length + 1));
   }
 
   #range(range: { readonly key: Uint8Array; readonly rangeEnd?: Uint8Array }): readonly KeyValue[] {
@@ -227,7 +226,7 @@ function expectNotRoot(role: string): void {
 }
 
 function keyOf(name: string): Uint8Array {
-  return utf8(PREFIX + name);
+  return utf8(V2_AUTH_PREFIX + name);
 }
 
 function putUser(user: V2User): RequestOp {
