@@ -15,7 +15,7 @@ import {
 } from "../../member/kv/requests.ts";
 import { idToInt64 } from "../../member/wire/integers.ts";
 import { type MemberAnswer, resultOf } from "./answers.ts";
-import { ask, nextEvents, type RecipePart } from "./recipe.ts";
+import { ask, nextEvents, readPatiently, type RecipePart } from "./recipe.ts";
 
 /** Time to live, in seconds, for an owner without its own lease. (concurrency's defaultSessionTTL) */
 export const SESSION_TTL = 60;
@@ -40,7 +40,7 @@ export function* waitForTurn(prefix: Uint8Array, revision: Revision): RecipePart
     maxCreateRevision: revision - 1,
   };
   for (;;) {
-    const answer = yield* ask(justBefore);
+    const answer = yield* readPatiently(justBefore);
     const { kvs, revision: readRevision } = resultOf(answer, "range");
     if (!kvs[0]) return true;
     // Each owner watches only the key before its own, so that a deletion wakes one owner and not all.
@@ -59,7 +59,7 @@ export function* waitForTurn(prefix: Uint8Array, revision: Revision): RecipePart
  * @returns null if the key that was created at `revision` is gone.
  */
 export function* confirmTurn(key: Uint8Array, revision: Revision): RecipePart<MemberAnswer | null> {
-  const answer = yield* ask(rangeRequest({ key }));
+  const answer = yield* readPatiently(rangeRequest({ key }));
   const [own] = resultOf(answer, "range").kvs;
   return own?.createRevision === revision ? answer : null;
 }

@@ -3,16 +3,20 @@
 // its next step and is resumed with the result, so that a long wait is one line of code.
 
 import type { DescMessage, DescMethod, MessageInitShape, MessageShape } from "@bufbuild/protobuf";
-import { type EtcdError, isEtcdError, otherError } from "../../base/etcd_error.ts";
+import { ETCD_ERRORS, type EtcdError, isEtcdError, otherError } from "../../base/etcd_error.ts";
 import type { Revision } from "../../base/ids.ts";
 import type { ClientRequest, WatchResult } from "../../member/io.ts";
+import type { RangeRequest } from "../../member/kv/requests.ts";
 import { call, type CallHandler, type CallMethod, type CallReply } from "../../member/wire/rpc.ts";
 import { type MemberAnswer, resultOf } from "./answers.ts";
 import type { MemberCall, MemberPort } from "./member_port.ts";
 
 export type RecipeStep<Fields> =
-  /** Resumed with the answer. An error ends the recipe, and the client gets it. */
-  | { readonly kind: "request"; readonly request: ClientRequest }
+  /**
+   * Resumed with the answer. An error ends the recipe, and the client gets it, but a patient request is repeated
+   * when it times out.
+   */
+  | { readonly kind: "request"; readonly request: ClientRequest; readonly isPatient?: true }
   /** Watches a range from a revision on, instead of the range before. Resumed at once. */
   | {
     readonly kind: "watch";
@@ -58,6 +62,14 @@ const UNACKED_COUNT_MAX = 16;
 /** The answer to a request. */
 export function* ask(request: ClientRequest): RecipePart<MemberAnswer> {
   return (yield { kind: "request", request }) as MemberAnswer;
+}
+
+/**
+ * The answer to a read by an owner that stands in a queue. If it gave up while its member is cut off, the deletion
+ * of its key would be lost too, and the key would block the queue for as long as its lease lives.
+ */
+export function* readPatiently(request: RangeRequest): RecipePart<MemberAnswer> {
+  return (yield { kind: "request", request, isPatient: true }) as MemberAnswer;
 }
 
 /** The next events of the watch; null when it has ended. */
@@ -142,7 +154,7 @@ class RecipeRunner<Fields> {
   #run(step: RecipeStep<Fields>): RecipeInput | typeof WAIT {
     switch (step.kind) {
       case "request":
-        this.#request(step.request);
+        this.#request(step);
         return WAIT;
       case "watch":
         this.#startWatch(step);
@@ -162,15 +174,16 @@ class RecipeRunner<Fields> {
     }
   }
 
-  #request(request: ClientRequest): void {
+  #request(step: Extract<RecipeStep<Fields>, { kind: "request" }>): void {
     // An answer may arrive before `request` returns its number.
     let answered = false;
-    const requestId = this.#member.request(request, (response) => {
+    const requestId = this.#member.request(step.request, (response) => {
       answered = true;
       this.#requestId = null;
       if (this.#isOver) return;
-      if (isEtcdError(response)) this.#fail(response);
-      else this.resume(response);
+      if (!isEtcdError(response)) this.resume(response);
+      else if (step.isPatient && response.message === ETCD_ERRORS.timeout.message) this.#request(step);
+      else this.#fail(response);
     });
     if (!answered) this.#requestId = requestId;
   }
@@ -231,9 +244,11 @@ class RecipeRunner<Fields> {
 
   #fail(error: EtcdError): void {
     this.#close();
-    if (this.#whenFailed) this.#member.request(this.#whenFailed, () => {});
     // etcd's services use an internal client here, which loses the error's code.
-    this.#reply.end(otherError(error.message));
+    const end = () => this.#reply.end(otherError(error.message));
+    // The client may ask again at once, and must not lose the key of that second call.
+    if (this.#whenFailed) this.#member.request(this.#whenFailed, end);
+    else end();
   }
 
   #close(): void {

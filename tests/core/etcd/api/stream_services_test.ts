@@ -349,6 +349,31 @@ Deno.test("a waiter whose lease has ended gets neither the lock nor the lead", (
   }
 });
 
+Deno.test("a waiter outlasts reads that time out, and hears of another error only once it has left the queue", () => {
+  for (const error of [ETCD_ERRORS.timeout, ETCD_ERRORS.permissionDenied]) {
+    const host = new TestHost(), errors = [error, error], ends = [];
+    for (const id of ["a", "b"]) grantLease(host, id.padStart(16, "0"));
+    host.call("/v3lockpb.Lock/Lock", { name: base64("m"), lease: 10 });
+    const member = {
+      ...withCredentials(host.driver, { kind: "member" }),
+      request(request: ClientRequest, onResponse: OnResponse) {
+        const failure = request.kind === "range" ? errors.pop() : undefined;
+        return host.driver.request(request, (response, last) => onResponse(failure ?? response, last));
+      },
+    };
+    const end = (error) => ends.push([error?.message, host.member.machine.kv.keyCount]);
+    ETCD_CALLS.get("/v3lockpb.Lock/Lock").open({ member }, { send() {}, end }).takeJson({
+      name: base64("m"),
+      lease: 11,
+    });
+    host.settle();
+
+    host.call("/v3lockpb.Lock/Unlock", { key: base64("m/a") });
+
+    assert.deepEqual(ends, [[error === ETCD_ERRORS.timeout ? undefined : error.message, 1]]);
+  }
+});
+
 Deno.test("observers and waiters need no event of the present revision, which a snapshot may lack", () => {
   const host = new TestHost();
   for (const id of ["a", "b"]) grantLease(host, id.padStart(16, "0"));
