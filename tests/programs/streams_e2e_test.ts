@@ -192,6 +192,27 @@ Deno.test("grpc-proxy and ctl move their renewals away from a member that is cut
     assert.equal((await post(leader, "kv/range", { key: btoa("job/"), range_end: btoa("job0") })).count, "1");
   }));
 
+Deno.test("a member that stops takes its waiters out of their queues before it ends their calls", () =>
+  withThreeMembers([], async ({ bench, cluster, leader, victim }) => {
+    const calls = bench.keep(new Calls());
+    const queued = async () =>
+      (await post(leader, "kv/range", { key: btoa("boss/"), range_end: btoa("boss0") })).count;
+    const waiters = [];
+    for (const [lease, method] of [[8n, Lock.method.lock], [9n, Election.method.campaign]]) {
+      await post(leader, "lease/grant", { ID: `${lease}`, TTL: 600 });
+      waiters.push(calls.grpc(method.name, victim.clientUrl, method, { name: utf8("boss"), lease }).answered);
+    }
+    await eventually("the waiters", async () => await queued() === "3" || null);
+    // The member learns of the commit after the leader.
+    await post(victim, "kv/range", { key: "YQ==" });
+
+    const stopped = cluster.stopMember(victim.name);
+
+    assert.deepEqual(await Promise.all(waiters), ["transport is closing", "transport is closing"]);
+    assert.equal(await queued(), "1");
+    await stopped;
+  }));
+
 Deno.test("ten failovers end no stream that requires a leader", () =>
   withThreeMembers([], async ({ bench, cluster }) => {
     const calls = bench.keep(new Calls());

@@ -237,6 +237,11 @@ export class MemberServices {
     }
   }
 
+  /** Call this before a clean stop, while the member can still commit. Takes an election timeout at most. */
+  async endWaits(): Promise<void> {
+    await this.#api.blocking.close(this.#parts.config.electionMs);
+  }
+
   /** Call this before the member stops, so that gateway streams get a final response, and gRPC clients GOAWAY. */
   async announceStop(): Promise<void> {
     if (this.#parts.config.release !== "3.4") {

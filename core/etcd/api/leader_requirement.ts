@@ -6,14 +6,14 @@ import { isEtcdError } from "../../base/etcd_error.ts";
 import type { CallMethod, CallSink, OpenCall } from "../../member/wire/rpc.ts";
 import type { MemberCall } from "./member_port.ts";
 
-/** Opens a call. Hosts use this instead of `method.open`, so that no stream escapes the rule. */
-export function openMemberCall(
+/** Opens a call that streams. Hosts use this instead of `method.open`, so that no stream escapes the rule. */
+export function openStream(
   method: CallMethod<MemberCall>,
   context: MemberCall,
   sink: CallSink,
 ): OpenCall {
   const { member, requireLeader } = context;
-  if (!requireLeader || method.kind === "unary") return method.open(context, sink);
+  if (!requireLeader) return method.open(context, sink);
   // The member decides when its leader is lost. A stream without watches gets that error, and nothing else.
   const sentinel = member.request({ kind: "watch", requireLeader }, (response) => {
     if (!isEtcdError(response)) return;

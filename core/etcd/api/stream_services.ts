@@ -9,7 +9,7 @@ import type { MemberCall } from "./member_port.ts";
 import { RANGE_STREAM } from "./range_stream.ts";
 import { WATCH } from "./watch_stream.ts";
 
-export { openMemberCall } from "./leader_requirement.ts";
+export { openStream } from "./leader_requirement.ts";
 export { withCredentials } from "./member_port.ts";
 export type { MemberCall, MemberPort } from "./member_port.ts";
 

@@ -9,7 +9,7 @@ import {
   ETCD_CALLS,
   type EtcdCall,
   type MemberPort,
-  openMemberCall,
+  openStream,
   withCredentials,
 } from "#core/etcd/api/stream_services.ts";
 import { refusalAtLearner } from "#core/etcd/api/services.ts";
@@ -27,6 +27,7 @@ import { PasswordChecker } from "../credentials/password_checker.ts";
 import type { SignedTokens } from "../credentials/signed_tokens.ts";
 import { reportFailure } from "../net/request_failure.ts";
 import { afterIo, runCooperatively } from "../turns.ts";
+import { BlockingCalls } from "./blocking_calls.ts";
 import { decodeQueued } from "./long_requests.ts";
 import { snapshotCall } from "./snapshot_stream.ts";
 import type { HeaderMap } from "../http2/header_map.ts";
@@ -42,6 +43,7 @@ export class ApiHost {
   readonly release: ReleaseName;
   /** Streaming and blocking calls, by path. */
   readonly calls: ReadonlyMap<string, EtcdCall>;
+  readonly blocking = new BlockingCalls();
   /** The member as its clients see it. */
   readonly #port: MemberPort;
   readonly #member: Pick<Member, "leader" | "isLearner" | "machine">;
@@ -153,8 +155,10 @@ export class ApiHost {
     // Since 3.5, learners serve snapshots, so that backups put no load on voters.
     const isBackup = call.path === pathOf(Maintenance.method.snapshot) && this.release !== "3.4";
     if (this.#member.isLearner && !isBackup) return ETCD_ERRORS.notSupportedForLearner;
-    const member = withCredentials(this.#port, this.#verified(credentials));
-    return this.#refusalWithoutLeader(requireLeader) ?? openMemberCall(call, { member, requireLeader }, sink);
+    const refusal = this.#refusalWithoutLeader(requireLeader);
+    if (refusal !== null) return refusal;
+    const context = { member: withCredentials(this.#port, this.#verified(credentials)), requireLeader };
+    return call.kind === "unary" ? this.blocking.open(call, context, sink) : openStream(call, context, sink);
   }
 
   /** Call this when the member stops. */

@@ -19,6 +19,7 @@ import { parseJsonInSteps } from "#core/member/wire/json_parts.ts";
 import type { OpenCall, WireResponse } from "#core/member/wire/rpc.ts";
 import { LONG_BYTES } from "#core/member/wire/write_codec.ts";
 import { type ApiHost, type ClientHeaders, toClientHeaders, type UnaryAnswer } from "./api_host.ts";
+import { CLOSING } from "./blocking_calls.ts";
 import { ResultLines, sendError, sendLarge, sendValue, streamErrorLine } from "./json_answers.ts";
 import type { Exchange as HttpExchange } from "../net/http_listener.ts";
 import { guarded } from "../net/request_failure.ts";
@@ -117,7 +118,7 @@ export class JsonGateway {
   async close(): Promise<void> {
     const timeout = Promise.withResolvers<void>();
     const timer = setTimeout(timeout.resolve, LAST_LINE_MS_MAX);
-    const ended = [...this.#open].map((end) => end(otherError("transport is closing", "unavailable")));
+    const ended = [...this.#open].map((end) => end(CLOSING));
     await Promise.race([Promise.all(ended), timeout.promise]);
     clearTimeout(timer);
   }
