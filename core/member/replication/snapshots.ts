@@ -89,12 +89,16 @@ export class Snapshots {
   /** Does nothing while another snapshot waits for the disk, during a compaction, or until passwords are hashed. */
   take(machine: StateMachine, raft: Raft): void {
     const { applied } = machine;
-    if (this.#state.unsaved || this.#saving || machine.kv.isCompacting) return;
-    if (this.#options.hashesPlainPasswords && machine.auth.usersWithPlainPassword().length > 0) return;
+    if (this.#state.unsaved || this.#saving || this.#mustWait(machine)) return;
     const snapshot = snapshotOf(machine, presentMeta(machine, raft));
     if (this.#writesAtOnce && piecesOf(snapshot) === null) this.#state.unsaved = snapshot;
     else this.#saving = new SnapshotSaving(snapshot, walIdentityOf(this.#options));
     this.#outbox.trace({ kind: "snapshot", index: applied, what: "taken", peer: null });
+  }
+
+  #mustWait({ kv, auth }: StateMachine): boolean {
+    const hashesPasswords = this.#options.hashesPlainPasswords ?? false;
+    return kv.isCompacting || (hashesPasswords && auth.usersWithPlainPassword().length > 0);
   }
 
   /**
@@ -167,7 +171,7 @@ export class Snapshots {
   /** What a follower gets for the offered snapshot; null when the present state cannot be sent now. */
   toSend(offered: Snapshot, machine: StateMachine, raft: Raft): Snapshot | null {
     if (this.#sendsSavedState) return offered;
-    return machine.kv.isCompacting || raft.role !== "leader"
+    return this.#mustWait(machine) || raft.role !== "leader"
       ? null
       : snapshotOf(machine, presentMeta(machine, raft));
   }
