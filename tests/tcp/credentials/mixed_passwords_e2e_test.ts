@@ -177,6 +177,7 @@ for (const seed of SEEDS) {
     `passwords work at every member while etcd members come and go, seed ${seed}`,
     seed,
     async (cluster, steps) => {
+      steps.push(await cluster.join(seed % 2 === 1 ? "3.4" : "3.5"));
       while (steps.length < STEP_COUNT) steps.push(await cluster.step());
     },
   );
