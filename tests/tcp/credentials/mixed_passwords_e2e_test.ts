@@ -3,6 +3,7 @@
 //
 //   deno test -A --no-check tests/tcp/credentials/mixed_passwords_e2e_test.ts -- --all
 
+import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
 import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
 import { eventually, freePorts, type MemberProcess } from "#workers/tools/local_members/member_process.ts";
@@ -77,7 +78,8 @@ class MixedCluster {
   /** Repeats a call as root until it succeeds, or fails as it does when an earlier attempt has succeeded. */
   call(path: string, body: object, done?: RegExp, node = this.prng.pick(this.ours)) {
     return eventually(path, async () => {
-      const token = this.#hasAuth ? (await logIn(node.url, "root", ROOT_PASSWORD))! : undefined;
+      const token = this.#hasAuth ? await logIn(node.url, "root", ROOT_PASSWORD) : undefined;
+      assert.notEqual(token, null, `root cannot log in at ${node.name}`);
       const answer = await callMember(node.url, `/v3/${path}`, body, { token });
       if (answer.error !== undefined && !done?.test(answer.error)) throw new Error(answer.error);
       return answer;
