@@ -17,10 +17,10 @@ const COMMAND = defineCommand({
   name: "./flotilla test",
   usage: ["[all | gate | soak | TIER] [FEATURE | GROUP | FILE | FOLDER …] [FLAGS]"],
   about:
-    `Without arguments: format, lint, types, the in-process tests and the smoke tests. This needs only Node or Deno.
-  all      adds the slow searches and the end-to-end tests; ${INSTALL_COMMAND} installs what they need
-  gate     those of them that CI runs on every change: all but those in tests/runner/nightly.ts
-  TIER     one part of all: quick, slow, e2e
+    `Without arguments: format, lint, types and the quick tests: the core, a real cluster, and each page once.
+  gate     all other tests; ${INSTALL_COMMAND} installs what they need besides Node or Deno
+  all      both, as CI runs them on every change
+  TIER     quick, or one part of the gate: page, slow, e2e
   soak     the long runs; with a feature, only its long runs
   FEATURE  ${featureNames().join(", ")}
   GROUP    ${GROUP_NAMES.join(", ")}`,
@@ -72,8 +72,11 @@ async function main(): Promise<number> {
   await runAll(jobs, report);
   if (record) recordDurations(report.durations());
   const lacksBrowser = TEST_BROWSER === null && selection.runs.some(({ file }) => opensPages(file));
-  const notes = lacksBrowser
-    ? ["The browser tests were skipped: no Chrome, Chromium or Edge was found; CHROMIUM can name one."]
-    : [];
+  const notes = [
+    ...lacksBrowser
+      ? ["The browser tests were skipped: no Chrome, Chromium or Edge was found; CHROMIUM can name one."]
+      : [],
+    ...words.length === 0 ? ["These were the quick tests. To run the rest: ./flotilla test gate"] : [],
+  ];
   return report.close(notes) ? 0 : 1;
 }

@@ -1,10 +1,9 @@
-# All tests, with etcd 3.6, 3.7 and etcd-io/raft's scenarios, in the same container as tests.yml: every night,
-# and before a release. Sundays add the long runs and the core's line coverage.
+# All tests, with etcd 3.6, 3.7 and etcd-io/raft's scenarios, in the same container as tests.yml: every week,
+# and before a release. The weekly run adds the long runs and the core's line coverage.
 name: All tests
 
 on:
   schedule:
-    - cron: "17 2 * * 1-6"
     - cron: "17 2 * * 0"
   workflow_call:
   workflow_dispatch:
@@ -18,7 +17,7 @@ jobs:
       fail-fast: false
       matrix:
         task: >-
-          ${{ fromJSON((github.event.schedule == '17 2 * * 0' || github.event_name == 'workflow_dispatch')
+          ${{ fromJSON((github.event_name == 'schedule' || github.event_name == 'workflow_dispatch')
           && '["test all", "test soak", "coverage"]' || '["test all"]') }}
     runs-on: ubuntu-latest
     timeout-minutes: 360
@@ -26,7 +25,7 @@ jobs:
       image: node:26-bookworm
       options: --init --privileged --shm-size 2g
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: chown -R root . "$HOME"

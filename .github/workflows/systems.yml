@@ -1,4 +1,4 @@
-# The static checks and the quick tests on Windows and macOS.
+# The static checks, the quick tests and the page tests on Windows and macOS.
 name: Other systems
 
 on:
@@ -17,9 +17,10 @@ jobs:
         os: [windows-latest, macos-latest]
     runs-on: ${{ matrix.os }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: npm run lint
       - run: npm test
+      - run: npm test -- page

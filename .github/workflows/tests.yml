@@ -23,14 +23,14 @@ jobs:
       image: node:26-bookworm
       options: --init --privileged --shm-size 2g
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       # Git and Firefox refuse folders that belong to another user.
       - run: chown -R root . "$HOME"
       - run: .ci/run
       - if: failure()
-        uses: actions/upload-artifact@v5
+        uses: actions/upload-artifact@v7
         with:
           name: traces-and-pictures
           path: tests/out

@@ -7,7 +7,7 @@ import { type Tier, tierOf } from "./selection.ts";
 const FILE = new URL("./durations.json", import.meta.url);
 
 /** For a file that has not been recorded yet. */
-const GUESSED_SECONDS: Readonly<Record<Tier, number>> = { quick: 1, slow: 10, e2e: 10, soak: 600 };
+const GUESSED_SECONDS: Readonly<Record<Tier, number>> = { quick: 1, page: 5, slow: 10, e2e: 10, soak: 600 };
 
 const recorded: Readonly<Record<string, number>> = JSON.parse(Deno.readTextFileSync(FILE));
 

@@ -4,14 +4,32 @@ import assert from "node:assert/strict";
 import { existsSync, readdirSync } from "node:fs";
 import { jobsOf } from "./jobs.ts";
 import { nextJob } from "./next_job.ts";
-import { NIGHTLY } from "./nightly.ts";
-import { opensPages, select, tierOf } from "./selection.ts";
+import { opensPages, runsPage, select, tierOf } from "./selection.ts";
 import { ALL_FILES } from "../support/source_files.ts";
 
 const filesOf = (...words: string[]) => select(words).runs.map(({ file }) => file);
 
-Deno.test("the gate runs every slow and end-to-end file that is not listed as nightly", () => {
-  assert.deepEqual([...filesOf("gate"), ...NIGHTLY].sort(), filesOf("slow", "e2e").sort());
+Deno.test("every test file but the soak tests is either quick or in the gate", () => {
+  const files = ALL_FILES.map(({ path }) => path).filter((path) => /(?<!_soak)_test\.ts$/.test(path));
+
+  assert.deepEqual([...filesOf(), ...filesOf("gate")].sort(), files.sort());
+});
+
+Deno.test("a feature runs its page tests, including those that the quick tier leaves to the gate", () => {
+  const pageTests = filesOf("sizing").filter(runsPage);
+
+  assert.deepEqual(pageTests.filter((file) => filesOf().includes(file)), [
+    "tests/sizing/sizing_page_test.ts",
+  ]);
+  assert.ok(pageTests.some((file) => tierOf(file) === "page"));
+});
+
+Deno.test("no test reads the flag of the long form by itself, which soak would not notice", () => {
+  const readers = filesOf("all").filter((file) =>
+    /args\.includes\("--all"\)/.test(Deno.readTextFileSync(file))
+  );
+
+  assert.deepEqual(readers, []);
 });
 
 Deno.test("the gate passes through every extra", () => {
@@ -42,7 +60,8 @@ Deno.test("the groups together are all tests, each file in one process", () => {
 Deno.test("a feature is selected by its command's name too, and soak adds its long forms", () => {
   assert.deepEqual(filesOf("write-raft"), filesOf(".\\extras\\write_raft\\"));
   assert.ok(filesOf("incident").includes("extras/incidents/tests/real_incidents_e2e_test.ts"));
-  assert.deepEqual(select(["soak", "incidents"]).runs.map(({ args }) => args), [["--all"]]);
+  assert.deepEqual(select(["soak", "tests/storm/storm_e2e_test.ts"]).runs.at(-1).args, ["--all"]);
+  assert.deepEqual(select(["soak", "tests/tcp/peer"]).runs.at(-1).args, ["--rounds", "50"]);
   assert.ok(select(["soak"]).runs.every(({ file }) => Deno.statSync(file).isFile));
   assert.deepEqual(select(["incidentz", "types"]).unknown, ["incidentz"]);
 });

@@ -1,15 +1,15 @@
-// Maps command-line arguments to checks and test files. A file's name determines its tier.
+// Maps command-line arguments to checks and test files.
 
 import { existsSync, readdirSync } from "node:fs";
-import { NIGHTLY } from "./nightly.ts";
 
 /**
  * - `quick`: runs in the test's own process and needs no other program, or is a smoke test
+ * - `page`: as quick, but about the page; a few of these count as `quick`
  * - `slow`: also in process, but a search or a sweep that takes many seconds
  * - `e2e`: starts members, other programs or a browser
  * - `soak`: runs for many minutes
  */
-export type Tier = "quick" | "slow" | "e2e" | "soak";
+export type Tier = "quick" | "page" | "slow" | "e2e" | "soak";
 
 /** One run of a test file. The arguments switch it to its long form. */
 export interface TestRun {
@@ -27,47 +27,38 @@ export interface Selection {
 
 const CHECK_GROUPS = ["style", "types"];
 
-/** Tests that have a long form. */
-const LONG_FORMS: readonly TestRun[] = [
-  { file: "extras/graders/tests/check/languages_e2e_test.ts", args: ["--all"] },
-  { file: "tests/command/manual_e2e_test.ts", args: ["--all"] },
-  { file: "tests/command/new_clone_e2e_test.ts", args: ["--all"] },
-  { file: "tests/lessons/page/double_click_slow_test.ts", args: ["--all"] },
-  { file: "tests/join/interrupted_e2e_test.ts", args: ["--all"] },
-  { file: "tests/join/service_starts_e2e_test.ts", args: ["--all"] },
-  { file: "tests/join/walk_e2e_test.ts", args: ["--all"] },
-  { file: "tests/lessons/playthrough/live_lessons_e2e_test.ts", args: ["--all"] },
-  { file: "tests/player/kept_work_slow_test.ts", args: ["--all"] },
-  { file: "tests/player/walk_e2e_test.ts", args: ["--all"] },
-  { file: "tests/player/walk_slow_test.ts", args: ["--all"] },
-  { file: "extras/will_it_start/tests/against_etcd_e2e_test.ts", args: ["--all"] },
-  { file: "tests/setup/life_e2e_test.ts", args: ["--all"] },
-  { file: "tests/setup/procedures/flotilla_e2e_test.ts", args: ["--all"] },
-  { file: "tests/setup/procedures/procedures_e2e_test.ts", args: ["--all"] },
-  { file: "tests/storm/storm_e2e_test.ts", args: ["--all"] },
-  { file: "tests/web/account/account_e2e_test.ts", args: ["--all"] },
-  { file: "tests/web/account/account_slow_test.ts", args: ["--all"] },
-  { file: "tests/player/branching_slow_test.ts", args: ["--all"] },
-  { file: "tests/web/live/lifecycle_slow_test.ts", args: ["--all"] },
-  { file: "tests/web/live/possible_frames_slow_test.ts", args: ["--all"] },
-  { file: "tests/web/monkey/monkey_e2e_test.ts", args: ["--all"] },
-  { file: "tests/web/actions/presses_e2e_test.ts", args: ["--all"] },
-  { file: "extras/write_raft/tests/whole_algorithm/check_whole_slow_test.ts", args: ["--all"] },
-  { file: "extras/incidents/tests/real_incidents_e2e_test.ts", args: ["--all"] },
-  { file: "tests/web/accessibility/lessons_by_ear_slow_test.ts", args: ["--all"] },
-  { file: "tests/sizing/choice_test.ts", args: ["--all"] },
-  { file: "tests/sizing/real_etcd_e2e_test.ts", args: ["--all"] },
-  { file: "tests/sizing/verify_e2e_test.ts", args: ["--all"] },
-  { file: "tests/tcp/disk/power_loss_slow_test.ts", args: ["--all"] },
-  { file: "tests/tcp/against_etcd/differential_e2e_test.ts", args: ["--fresh"] },
-  { file: "tests/tcp/against_etcd/etcdctl_e2e_test.ts", args: ["--check-perf"] },
-  { file: "tests/tcp/against_etcd/mixed_cluster_e2e_test.ts", args: ["--megabytes", "300"] },
-  { file: "tests/tcp/against_etcd/moving_e2e_test.ts", args: ["--as-typed", "--rounds", "20"] },
-  { file: "tests/tcp/against_etcd/moving_users_e2e_test.ts", args: ["--all"] },
-  { file: "tests/tcp/credentials/mixed_passwords_e2e_test.ts", args: ["--all"] },
-  { file: "tests/tcp/v2/hidden_store_e2e_test.ts", args: ["--all"] },
-  { file: "tests/tcp/peer/rejoin_e2e_test.ts", args: ["--rounds", "50"] },
+const GATE: readonly Tier[] = ["page", "slow", "e2e"];
+
+/** Their tests are about the page, even those that do not run it. */
+const PAGE_FOLDERS = ["tests/web/", "tests/player/"];
+
+/** With these, the quick tier uses each page once. */
+const QUICK_PAGE_TESTS = [
+  "extras/game/tests/game_page_test.ts",
+  "extras/graders/tests/logs/logs_page_test.ts",
+  "extras/incidents/tests/incidents_page_test.ts",
+  "extras/will_it_start/tests/check_page_test.ts",
+  "extras/write_raft/tests/shared_run_page_test.ts",
+  "tests/attach/live_view_test.ts",
+  "tests/classic_scenarios/moments_page_test.ts",
+  "tests/embed/embed_errors_test.ts",
+  "tests/gallery/gallery_page_test.ts",
+  "tests/lessons/page/predictions_page_test.ts",
+  "tests/possible/possible_page_test.ts",
+  "tests/setup/setup_page_test.ts",
+  "tests/sizing/sizing_page_test.ts",
+  "tests/snapshot/snapshot_page_test.ts",
+  "tests/web/default_screen_test.ts",
 ];
+
+/** The long forms that take arguments of their own. The others import support/long_form.ts. */
+const LONG_FORM_ARGS: Readonly<Record<string, readonly string[]>> = {
+  "tests/tcp/against_etcd/differential_e2e_test.ts": ["--fresh"],
+  "tests/tcp/against_etcd/etcdctl_e2e_test.ts": ["--check-perf"],
+  "tests/tcp/against_etcd/mixed_cluster_e2e_test.ts": ["--megabytes", "300"],
+  "tests/tcp/against_etcd/moving_e2e_test.ts": ["--as-typed", "--rounds", "20"],
+  "tests/tcp/peer/rejoin_e2e_test.ts": ["--rounds", "50"],
+};
 
 /** Groups that cut across features. A file belongs to the first one that fits. */
 const GROUPS: Readonly<Record<string, (file: string) => boolean>> = {
@@ -93,14 +84,23 @@ export function select(words: readonly string[]): Selection {
     checks: isSoak ? [] : checks,
     runs: [
       ...[...chosen].filter(isWanted).map((file) => ({ file, args: [] })),
-      ...(isSoak ? LONG_FORMS.filter(({ file }) => chosen.has(file)) : []),
+      ...(isSoak ? [...chosen].flatMap(longFormsOf) : []),
     ],
     unknown: asked.filter((word) => !CHECK_GROUPS.includes(word) && filesOf(word, files).length === 0),
   };
 }
 
+function longFormsOf(file: string): readonly TestRun[] {
+  const readsFlag = /\/long_form\.ts"/.test(Deno.readTextFileSync(file));
+  const args = [...readsFlag ? ["--all"] : [], ...LONG_FORM_ARGS[file] ?? []];
+  return args.length > 0 ? [{ file, args }] : [];
+}
+
 export function tierOf(file: string): Tier {
-  return (/_(slow|e2e|soak)_test\.ts$/.exec(file)?.[1] ?? "quick") as Tier;
+  const suffix = /_(?<tier>slow|e2e|soak)_test\.ts$/.exec(file)?.groups!.tier;
+  if (suffix !== undefined) return suffix as Tier;
+  if (QUICK_PAGE_TESTS.includes(file)) return "quick";
+  return PAGE_FOLDERS.some((folder) => file.startsWith(folder)) || runsPage(file) ? "page" : "quick";
 }
 
 export function opensPages(file: string): boolean {
@@ -123,23 +123,14 @@ export function featureNames(): readonly string[] {
   return [...new Set(folders)].filter((name) => name !== "" && !GROUP_NAMES.includes(name));
 }
 
-const FEATURE_ALIASES = new Map([
-  ["ask", "what_if"],
-  ["boards", "puzzles"],
-  ["moments", "classic_scenarios"],
-  ["cluster", "local_cluster"],
-]);
-
 function filesOf(word: string, files: readonly string[]): readonly string[] {
   if (word === "all") return files;
-  if (word === "gate") {
-    return files.filter((file) => ["slow", "e2e"].includes(tierOf(file)) && !NIGHTLY.includes(file));
-  }
-  if (["quick", "slow", "e2e"].includes(word)) return files.filter((file) => tierOf(file) === word);
+  if (word === "gate") return files.filter((file) => GATE.includes(tierOf(file)));
+  if (["quick", ...GATE].includes(word)) return files.filter((file) => tierOf(file) === word);
   if (Object.hasOwn(GROUPS, word)) {
     return files.filter((file) => Object.keys(GROUPS).find((group) => GROUPS[group]!(file)) === word);
   }
-  const name = FEATURE_ALIASES.get(word) ?? word.replaceAll("-", "_");
+  const name = word.replaceAll("-", "_");
   const path = ["tests", "extras", "extras/graders/tests"]
     .flatMap((parent) => [`${parent}/${name}`, `${parent}/${name}s`])
     .find((folder) => existsSync(folder)) ?? pathOf(word);

@@ -11,6 +11,7 @@ import { describeText } from "#core/teaching/sizing/model/description.ts";
 import { realCommands } from "#core/teaching/sizing/real_commands.ts";
 import { toolTest } from "../support/programs.ts";
 import { runTask, TASK } from "../support/task.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 
 /** Runs a script in a shell that has `flotilla` on its path. */
 async function pasted(script: string): Promise<string> {
@@ -26,12 +27,11 @@ async function pasted(script: string): Promise<string> {
   }
 }
 
-const IS_LONG = Deno.args.includes("--all");
-for (const placement of IS_LONG ? ["2+2+1", "2,1L+1"] : ["1+1+1"]) {
+for (const placement of IS_LONG_FORM ? ["2+2+1", "2,1L+1"] : ["1+1+1"]) {
   const description = describeText(placement, { leader: "B" });
   for (const row of clientTable(description)) {
     const loss = lossName(row.loss, (site) => "ABC"[site]!);
-    if (!IS_LONG && loss !== "site:B" && loss !== "link:A-B") continue;
+    if (!IS_LONG_FORM && loss !== "site:B" && loss !== "link:A-B") continue;
     toolTest(
       ["sh", "etcd", "etcdctl"],
       `the commands of ${placement}, ${loss} do what the row says`,
@@ -50,7 +50,7 @@ for (const placement of IS_LONG ? ["2+2+1", "2,1L+1"] : ["1+1+1"]) {
 }
 
 /** Each cheapest design survives its failure, and with one member fewer, the failure that is played stops it. */
-const BRIEFS = IS_LONG ? [FIXED_BRIEFS[0]!, ...[2, 4, 6, 12].map(drawBrief)] : [];
+const BRIEFS = IS_LONG_FORM ? [FIXED_BRIEFS[0]!, ...[2, 4, 6, 12].map(drawBrief)] : [];
 for (const [at, brief] of BRIEFS.entries()) {
   const cheapest = cheapestDesigns(brief)[0]!;
   const site = cheapest.findLastIndex((count, site) => count > 0 && site !== brief.latency?.home);

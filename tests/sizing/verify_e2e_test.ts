@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { newer, newerEtcdTest } from "../support/newer_etcd.ts";
 import { toolTest } from "../support/programs.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 
 interface Row {
   readonly loss: string;
@@ -40,7 +41,7 @@ async function verify(placement: string, ...flags: string[]): Promise<void> {
   }
 }
 
-for (const placement of Deno.args.includes("--all") ? ["1+1+1", "2+1", "2+2", "3+2", "2+2+1", "3+1L"] : []) {
+for (const placement of IS_LONG_FORM ? ["1+1+1", "2+1", "2+2", "3+2", "2+2+1", "3+1L"] : []) {
   Deno.test(`Flotilla's members do what the table says of ${placement}`, () => verify(placement));
   toolTest(
     ["etcd"],

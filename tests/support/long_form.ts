@@ -1,5 +1,5 @@
 /**
- * Whether to run every case of a test. `deno task test soak` sets this for the files in LONG_FORMS
- * (tests/runner/selection.ts); `deno task test all` runs one short case of each.
+ * Whether to run every repetition of a test: more seeds, sizes or languages. `./flotilla test soak` sets this
+ * for each test file that imports it. The short form must still check each behaviour once.
  */
 export const IS_LONG_FORM = Deno.args.includes("--all");

@@ -19,8 +19,8 @@ import { LINUX, toolTest } from "#tests/support/tools.ts";
 import { drillsEnded, playHere } from "./incident_way.ts";
 import { denoArguments } from "#workers/command/deno_arguments.js";
 import { reportSkipped } from "#tests/support/skipped.ts";
+import { IS_LONG_FORM } from "#tests/support/long_form.ts";
 
-const isWhole = Deno.args.includes("--all");
 /** Before the prompt, a drill starts its members, fills them, and waits half a minute in real time. */
 const PREPARATION_MS_MAX = 300_000;
 const MEMBERS = ["our members", "etcd"] as const;
@@ -34,7 +34,7 @@ for (const incident of readCases()) {
   for (const members of MEMBERS) {
     for (const way of incident.ways) {
       const isUsual = USUAL[incident.slug] === members && way.kind === "shortest";
-      if (!isWhole && !isUsual) continue;
+      if (!IS_LONG_FORM && !isUsual) continue;
       const { needs } = incident.incident;
       if (needs === "etcd" && members !== "etcd") continue;
       const standIns = standInsOf(incident.incident);
@@ -56,7 +56,7 @@ for (const incident of readCases()) {
       else {
         toolTest([LINUX, "etcdctl", "etcd"], name, () => play("/usr/bin/etcd"));
         // The shortest way is the solution that readers see.
-        if (isWhole && way.kind === "shortest") newerEtcdTest(`${name}(3.5)`, () => play(newer("etcd")));
+        if (IS_LONG_FORM && way.kind === "shortest") newerEtcdTest(`${name}(3.5)`, () => play(newer("etcd")));
       }
     }
   }

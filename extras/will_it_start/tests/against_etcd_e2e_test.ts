@@ -17,9 +17,9 @@ import { plantedPaste } from "./planted.ts";
 import { machinesOf } from "./styles.ts";
 import { type Observed, runOnEtcd } from "./real_etcd.ts";
 import { existsSync } from "node:fs";
+import { IS_LONG_FORM } from "#tests/support/long_form.ts";
 
-const IS_LONG = Deno.args.includes("--all");
-const PASTE_COUNT = IS_LONG ? 200 : FORMS.length;
+const PASTE_COUNT = IS_LONG_FORM ? 200 : FORMS.length;
 const FIRST_SEED = Number(Deno.env.get("FLOTILLA_FIRST_SEED") ?? 0);
 const AT_ONCE = 3;
 
@@ -198,7 +198,7 @@ async function checkFlagTable(program: string, release: SetupRelease): Promise<v
 
   assert.equal(await firstError(known.map(([flag, type]) => `--${flag}=${values[type]}`)), "");
   const others = FLAGS.filter(({ name }) => !flagsOf(release).has(name));
-  for (const { name } of IS_LONG ? others : others.slice(0, 5)) {
+  for (const { name } of IS_LONG_FORM ? others : others.slice(0, 5)) {
     assert.equal(await firstError([`--${name}=1`]), `flag provided but not defined: -${name}`);
   }
 }

@@ -11,6 +11,7 @@ import { readCourse } from "#lessons/course.ts";
 import { browserTest, withVisitor } from "../../support/browser.ts";
 import type { LiveStep } from "../../support/harness/live_lesson.ts";
 import type { Harness } from "../../support/harness/main.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 declare const harness: Harness;
 
@@ -245,7 +246,7 @@ Deno.test("the lessons and steps with exceptions for a live cluster still need t
 });
 
 /** The first lesson alone, unless the soak tier asks for all. */
-const PLAYED = Deno.args.includes("--all") ? LIVE_LESSONS : LIVE_LESSONS.slice(0, 1);
+const PLAYED = IS_LONG_FORM ? LIVE_LESSONS : LIVE_LESSONS.slice(0, 1);
 
 for (const mine of Map.groupBy(PLAYED, (_, at) => at % GROUP_COUNT).values()) {
   const names = mine.map(({ slug }) => slug).join(", ");

@@ -12,6 +12,7 @@ import { expect } from "../../support/shown.ts";
 import { openKeyForm } from "../../support/watch_steps.ts";
 import { waitForPhase } from "../../lessons/page_steps.ts";
 import { committed } from "../app/slow_pages.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 interface Presses {
   keys: number;
@@ -156,7 +157,7 @@ async function journey(page: Page, hands: Hands): Promise<void> {
   }
   await waitForPhase(page, "done");
   // Checking an exercise takes most of the time, so only the soak tier goes on.
-  if (!Deno.args.includes("--all")) return;
+  if (!IS_LONG_FORM) return;
 
   await hands.visit(page, "write raft", "#/write");
   await page.waitForSelector("[data-exercise]");
@@ -179,7 +180,7 @@ browserTest("without a mouse, people need at most twice the presses", "site", as
   }
   const [mouse, keys] = counted as [Presses, Presses];
   // Ctrl+A in the editor is a key for both.
-  assert.deepEqual([mouse.keys, keys.clicks], [Deno.args.includes("--all") ? 1 : 0, 0]);
+  assert.deepEqual([mouse.keys, keys.clicks], [IS_LONG_FORM ? 1 : 0, 0]);
   assert.ok(
     keys.keys <= 2 * mouse.clicks,
     `${keys.keys} keys: ${keys.log.join(" ")}\n${mouse.clicks} clicks: ${mouse.log.join(" | ")}`,
