@@ -14,6 +14,7 @@ import {
   machine,
   packageTest,
 } from "./installed_package.ts";
+import "./manual_checks.ts";
 import { assertServesOnlyTheSite } from "./site_requests.ts";
 
 packageTest("the README's command installs a package with licences and without sources", async () => {

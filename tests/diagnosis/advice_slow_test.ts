@@ -8,7 +8,7 @@ Deno.test("following the advice keeps every write", async () => {
 });
 
 Deno.test("starts and restarts in any order are neither stopped nor accused", async () => {
-  assert.deepEqual(await search("restarts", { first: 5, count: 195 }), []);
+  assert.deepEqual(await search("restarts", { first: 5, count: 55 }), []);
 });
 
 Deno.test("members that were restored again and again with one token do not mix their histories", async () => {

@@ -7,9 +7,9 @@ import { playMishaps, playRestarts } from "./histories.ts";
 import { RealSite } from "./real_site.ts";
 import { search } from "./search.ts";
 
-for (const [kind, count] of [["mishaps", 2_600], ["restarts", 800]] as const) {
+for (const [kind, count] of [["mishaps", 2_600], ["restarts", 940]] as const) {
   Deno.test(`no history of ${kind} breaks the rule`, async () => {
-    assert.deepEqual(await search(kind, { first: kind === "mishaps" ? 400 : 200, count }), []);
+    assert.deepEqual(await search(kind, { first: kind === "mishaps" ? 400 : 60, count }), []);
   });
 }
 

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
 import { GOALS, PlayedGoal } from "./played_goal.ts";
 import { obeyHints, search, takeJudged } from "./search.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 /** How many moves the search makes, and the stages at which they can end. */
 const SEARCHES = {
@@ -15,7 +16,7 @@ const SEARCHES = {
   "no-leader/only": [4, ["open", "reached"]],
   "longest-outage/only": [2, ["open", "reached"]],
 };
-const WALK_COUNT = 8;
+const WALK_COUNT = IS_LONG_FORM ? 8 : 2;
 const WALK_LENGTH = 25;
 
 for (const name of GOALS.keys()) {
