@@ -1,11 +1,12 @@
 /// <reference lib="dom" />
-// What the installed package holds, and one pass through its page and its cluster.
+// What the installed package holds, one pass through its page and its cluster, and the manual's examples.
 
 import assert from "node:assert/strict";
 import { COMMAND_NAMES } from "#workers/command/commands.js";
 import { version } from "#workers/command/project.js";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { browserTest } from "../support/browser.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 import { singleMemberFlags } from "../support/tools.ts";
 import {
   followPrintedCommands,
@@ -14,7 +15,7 @@ import {
   machine,
   packageTest,
 } from "./installed_package.ts";
-import "./manual_checks.ts";
+import { testManual } from "./manual_checks.ts";
 import { assertServesOnlyTheSite } from "./site_requests.ts";
 
 packageTest("the README's command installs a package with licences and without sources", async () => {
@@ -124,3 +125,5 @@ packageTest("the installed page server hands out nothing but the site", async ()
 packageTest("printed commands lead from `flotilla member` to a cluster that survives", async () => {
   await followPrintedCommands("newcomer", "flotilla");
 });
+
+testManual({ isLongForm: IS_LONG_FORM });

@@ -50,7 +50,7 @@ toolTest(
         env,
       ).ended;
 
-      assert.deepEqual(names.filter((name) => !output.split("\n").includes(`${name}=mine`)), [], output);
+      assert.deepEqual(names.filter((name) => !output.split("\n").includes(`${name}=mine`)), []);
     }),
 );
 

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import http from "node:http";
+import http2 from "node:http2";
 import { create, toBinary } from "@bufbuild/protobuf";
 import { WebSocket } from "ws";
 import { utf8 } from "#core/base/bytes.ts";
@@ -12,6 +13,7 @@ import { Election } from "#core/member/wire/gen/v3election_pb.ts";
 import { Lock } from "#core/member/wire/gen/v3lock_pb.ts";
 import { pathOf } from "#core/member/wire/rpc.ts";
 import { channelTo, REQUIRE_LEADER } from "#workers/deno/client/grpc_channel.ts";
+import { frameOf } from "#workers/deno/grpc/grpc_wire.ts";
 import { startTemporaryCluster } from "#workers/tools/local_cluster/temporary_cluster.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
 import { CTL } from "../ctl/programs.ts";
@@ -165,31 +167,52 @@ Deno.test("at a member that is cut off, every stream that requires a leader ends
     for (const { answered } of waiters) assert(await answered instanceof Uint8Array);
   }));
 
-Deno.test("grpc-proxy and ctl move their renewals away from a member that is cut off", () =>
-  withThreeMembers(HALF_SECOND, async ({ bench, cluster, leader, victim, other, isolate, relay }) => {
+Deno.test("grpc-proxy moves the renewals of any client away from a member that is cut off", () =>
+  withThreeMembers(HALF_SECOND, async ({ bench, leader, victim, other, isolate, relay }) => {
     const calls = bench.keep(new Calls()), grpcProxy = await relay("grpc-proxy", victim, other);
-    await calls.grpc("first", grpcProxy, Lease.method.leaseKeepAlive, { ID: LEASE }, false).answered;
-    // ctl takes the first member that answers. Its command timeout would outlast the lease.
-    const flags = [`--endpoints=${victim.clientUrl},${other.clientUrl}`, "--command-timeout=60s"];
-    await cluster.act([{ kind: "pause", member: other.name }]);
-    const holder = bench.run(CTL[0], [...CTL.slice(1), ...flags, "lock", "--ttl=9", "job"]);
-    await holder.printed(/job\/\w+\n/);
-    await cluster.act([{ kind: "resume", member: other.name }]);
+    const renew = (name) =>
+      calls.grpc(name, grpcProxy, Lease.method.leaseKeepAlive, { ID: LEASE }, false).answered;
+    await renew("first");
+    // It ends before the victim's request timeout of six seconds.
+    const { ID } = await post(leader, "lease/grant", { TTL: 5 });
 
     await isolate();
-    const renewal = calls.grpc("second", grpcProxy, Lease.method.leaseKeepAlive, { ID: LEASE }, false);
-    const { ID } = await eventually("a lease", async () => {
-      const granted = await post(leader, "lease/grant", { TTL: 10 });
-      return granted.ID ? granted : null;
-    });
-    await eventually(
-      "its expiry",
-      async () => (await post(leader, "lease/timetolive", { ID })).TTL === "-1" || null,
-    );
+    assert(await renew("second") instanceof Uint8Array);
 
-    assert(await renewal.answered instanceof Uint8Array);
+    assert.notEqual((await post(leader, "lease/timetolive", { ID })).TTL, "-1");
     assert.deepEqual(calls.ends, { first: null, second: null });
-    assert.equal((await post(leader, "kv/range", { key: btoa("job/"), range_end: btoa("job0") })).count, "1");
+  }));
+
+Deno.test("the renewals of ctl's locks require a leader", () =>
+  withBench(async (bench) => {
+    const headers = Promise.withResolvers(), [[port]] = freePorts(1);
+    const server = http2.createServer().listen(port, "127.0.0.1").on("stream", (stream, sent) => {
+      stream.on("error", () => {}).respond({ ":status": 200, "content-type": "application/grpc" }, {
+        waitForTrailers: true,
+      });
+      stream.on("wantTrailers", () => stream.sendTrailers({ "grpc-status": "0" }));
+      const method = [rpc.Maintenance.method.status, Lease.method.leaseGrant].find((one) =>
+        pathOf(one) === sent[":path"]
+      );
+      if (method) {
+        stream.end(
+          frameOf(toBinary(method.output, create(method.output, { header: {}, ID: LEASE, TTL: 3n }))),
+        );
+      }
+      if (sent[":path"] === pathOf(Lease.method.leaseKeepAlive)) headers.resolve(sent);
+    });
+    bench.keep({ kill: () => Promise.resolve(server.close()) });
+
+    const ctl = bench.run(CTL[0], [
+      ...CTL.slice(1),
+      `--endpoints=127.0.0.1:${port}`,
+      "--command-timeout=60s",
+      "lock",
+      "job",
+    ]);
+
+    const sent = await Promise.race([headers.promise, ctl.ended]);
+    assert.equal(sent.hasleader, "true", ctl.output);
   }));
 
 Deno.test("a member that stops takes its waiters out of their queues before it ends their calls", () =>
