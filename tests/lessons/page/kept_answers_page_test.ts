@@ -47,6 +47,25 @@ pageTest("Back after a reload finds each step answered, and lowers nothing", STI
   await page.waitForURL((now) => now.href === fourth);
 });
 
+pageTest(
+  "a finished lesson stays finished when one of its steps is opened again",
+  STILL,
+  async ({ page, url }) => {
+    await page.goto(`${url}#/learn/meet-the-crew/write`);
+    await playStep(page);
+    await page.goto(`${url}#/learn`);
+    const row = page.locator("[data-lesson-row]").first();
+    await expect(row).toHaveAttribute("data-state", "done");
+
+    await page.goto(`${url}#/learn/meet-the-crew/write`);
+    await waitForPhase(page, "revealed");
+    await reloadWhenStored(page, PROGRESS);
+    await page.goto(`${url}#/learn`);
+
+    await expect(row).toHaveAttribute("data-state", "done");
+  },
+);
+
 pageTest("only played steps are ticked, and starting over asks again", STILL, async ({ page, url }) => {
   await page.goto(`${url}#/learn/meet-the-crew/write`);
   await playStep(page);
