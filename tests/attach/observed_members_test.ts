@@ -163,6 +163,23 @@ Deno.test("the event list reports each change once, and no member that was there
   assert.equal((observer.entries[0]!.what as Extract<ObservedEvent, { kind: "attached" }>).members, 2);
 });
 
+Deno.test("a new member is reported as added, even if its address was polled before the list named it", () => {
+  const observer = new EventObserver(), leader = { id: "a", term: 2 };
+  const [a, b] = [listed("a", "infra1", 1), listed("b", "infra2", 3)];
+  const endpoints = [
+    reading("http://127.0.0.1:1", statusOf("a")),
+    reading("http://127.0.0.1:3", statusOf("b")),
+  ];
+  take(observer, { nodes: nodesOf([a], endpoints.slice(0, 1)), leader }, 0);
+
+  take(observer, { nodes: nodesOf([a], endpoints), leader }, 1);
+  take(observer, { nodes: nodesOf([a, b], endpoints), leader }, 2);
+
+  assert.deepEqual(observer.entries.slice(2).map(({ what }) => what), [
+    { kind: "added", name: "infra2", isLearner: false },
+  ]);
+});
+
 Deno.test("an election is listed only if the term has grown or a vote was seen, however often contact is lost", () => {
   const node = (state) => ({ key: "a", id: "a", name: "a", endpoint: "http://1", state });
   for (let seed = 1; seed <= 50; seed++) {

@@ -132,7 +132,13 @@ liveViewTest(
     assert.equal(operator.status.members[2]!.site, "B");
 
     await openTab(page, "What happened");
-    await events.getByText("infra3 was added.").waitFor();
+    // A member that is slow to start is announced by its ID, since it has no name yet.
+    await expect(events).toHaveText(
+      /infra3 was added\.|(?<id>\w+…) was added\.[^]*Member \k<id> started as infra3\./,
+      {
+        useInnerText: true,
+      },
+    );
     await choose(page, "infra1", /^Remove/);
     await page.getByRole("dialog").getByRole("button", { name: "Remove it" }).click();
     await untilWhole(page, 2);

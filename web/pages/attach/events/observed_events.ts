@@ -229,9 +229,7 @@ export class EventObserver {
       if (node.id === null) continue;
       const { name } = node, asAdded = this.#newcomers.get(node.id)?.node;
       this.#newcomers.delete(node.id);
-      // An address that is identified for the first time is not a new member.
-      const wasAddress = before.some(({ id, endpoint }) => id === null && endpoint === node.endpoint);
-      if (!known.has(node.id) && (asAdded !== undefined || !wasAddress)) {
+      if (!known.has(node.id)) {
         this.#add(nowMs, { kind: "added", name, isLearner: (asAdded ?? node).isLearner });
       }
       const old = known.get(node.id) ?? asAdded;
