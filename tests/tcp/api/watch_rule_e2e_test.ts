@@ -8,7 +8,7 @@ import { denoArguments } from "#workers/command/deno_arguments.js";
 import { TRACE_PATH } from "#workers/deno/api/trace_stream.ts";
 import { askMember, findHandMembers } from "#workers/tools/local_cluster/hand_members.ts";
 import { privateCases } from "../../join/private_cases.ts";
-import { type Bench, LINUX, toolTest } from "../../support/tools.ts";
+import { type Bench, LINUX, toolTest, withBench } from "../../support/tools.ts";
 import { Authority, type Certificate } from "../credentials/certificates.ts";
 
 const OUTER = "10.9.0.1";
@@ -145,7 +145,8 @@ async function checkStart(
       for (const [version, client] of clients.entries()) {
         const what = `${name} at ${way} over HTTP/${version + 1}`;
         const isWatched = gets !== "nothing" && ways.includes(way);
-        assert.equal(await statusOf(way + TRACE_PATH, client) === 200, isWatched, what);
+        const status = await statusOf(way + TRACE_PATH, client);
+        assert.equal(status === 200, isWatched, `${what}: status ${status}`);
         assert.notEqual(await statusOf(way + FAULTS_PATH, client, NO_FAULTS), 200, what);
       }
     }
@@ -200,11 +201,16 @@ await privateCases(import.meta, {
     Deno.chdir(bench.root);
     const authority = await Authority.create(bench.root, "ca");
     const own = await authority.sign("member", { extensions: `subjectAltName=IP:127.0.0.1,IP:${OUTER}` });
-    const setting = { bench, authority, own, clients: await clientsOf(authority) };
+    const clients = await clientsOf(authority);
 
-    await Promise.all([
-      ...Object.keys(STARTS).map((name) => checkStart(name, setting)),
-      checkObserver(bench),
-    ]);
+    // One at a time: twenty processes that start together can hold up a TLS handshake or a fault's answer for
+    // longer than the member and `cluster run` wait for them.
+    for (const name of Object.keys(STARTS)) {
+      await withBench(async (row) => {
+        Deno.chdir(row.root);
+        await checkStart(name, { bench: row, authority, own, clients }).finally(() => Deno.chdir(bench.root));
+      });
+    }
+    await checkObserver(bench);
   },
 }, (name, run) => toolTest([LINUX, "ip", "openssl"], name, run));
