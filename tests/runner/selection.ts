@@ -4,7 +4,7 @@ import { existsSync, readdirSync } from "node:fs";
 
 /**
  * - `quick`: runs in the test's own process and needs no other program, or is a smoke test
- * - `page`: as quick, but about the page; a few of these count as `quick`
+ * - `page`: as quick, but about the page or an extra; a few of these count as `quick`
  * - `slow`: also in process, but a search or a sweep that takes many seconds
  * - `e2e`: starts members, other programs or a browser
  * - `soak`: runs for many minutes
@@ -29,8 +29,8 @@ const CHECK_GROUPS = ["style", "types"];
 
 const GATE: readonly Tier[] = ["page", "slow", "e2e"];
 
-/** Their tests are about the page, even those that do not run it. */
-const PAGE_FOLDERS = ["tests/web/", "tests/player/"];
+/** Their tests are about the page or its extras, even those that do not run it. */
+const PAGE_FOLDERS = ["tests/web/", "tests/player/", "extras/"];
 
 /** With these, the quick tier uses each page once. */
 const QUICK_PAGE_TESTS = [
