@@ -2,6 +2,7 @@
 
 import { pageWalk } from "../support/in_process.ts";
 import { walkPage } from "./page_walk.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 
 async function delayWorkers({ tab: { loop, workers } }, busyMs: number): Promise<void> {
   for (const worker of workers) {
@@ -10,7 +11,7 @@ async function delayWorkers({ tab: { loop, workers } }, busyMs: number): Promise
   }
 }
 
-for (let seed = 1; seed <= 4; seed++) {
+for (let seed = 1; seed <= (IS_LONG_FORM ? 4 : 2); seed++) {
   pageWalk(
     `the player's buttons and keys keep their rules, seed ${seed}`,
     seed,

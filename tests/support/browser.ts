@@ -31,7 +31,7 @@ import {
 import { expect } from "playwright/test";
 import { CHROMIUM_FLAGS, CJK_FONT, SHORT_VISIT_FLAGS, TEST_BROWSER } from "./chromium.ts";
 import { isFile } from "./programs.ts";
-import { openContext, type PageChanges, STEP_MS_MAX } from "./browser_context.ts";
+import { FRAME_MS, openContext, type PageChanges, STEP_MS_MAX } from "./browser_context.ts";
 import { useWaiting } from "./shown.ts";
 import { keepTrace, startTrace } from "./traces.ts";
 
@@ -116,11 +116,6 @@ const MEDIA_TYPES: Readonly<Record<string, string>> = {
 const VISITOR = { viewport: { width: 1280, height: 800 }, serviceWorkers: "block" } as const;
 
 let browser: Promise<Browser> | null = null;
-/**
- * Throttles animation, since 60 frames per second take a third of a page's CPU time. A simulated run falls
- * behind if frames are more than 120 ms apart.
- */
-const FRAME_MS = 80;
 const servers = new Map<SiteName, Promise<StaticServer>>();
 
 export interface StaticServer {

@@ -6,6 +6,12 @@ import type { Browser, BrowserContext, BrowserContextOptions } from "playwright-
 /** Longest wait of any single step; a busy machine needs some reserve. */
 export const STEP_MS_MAX = 60_000;
 
+/**
+ * Throttles animation, since 60 frames per second take a third of a page's CPU time. A simulated run falls
+ * behind if frames are more than 120 ms apart.
+ */
+export const FRAME_MS = 80;
+
 /** How the pages of a context differ from a visitor's. */
 export interface PageChanges {
   /**
@@ -59,7 +65,7 @@ function muteAnnouncer(): void {
 }
 
 /** Runs in the page. Throttles animation frames to one per `intervalMs`. */
-function throttleFrames(intervalMs: number): void {
+export function throttleFrames(intervalMs: number): void {
   const nextFrame = requestAnimationFrame;
   const callbacks = new Map<number, FrameRequestCallback>();
   let count = 0;

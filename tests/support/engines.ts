@@ -6,6 +6,7 @@ import { once } from "node:events";
 import { readdirSync } from "node:fs";
 import process from "node:process";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
+import { disablePainting, FRAME_MS, throttleFrames } from "./browser_context.ts";
 import { findProgram, isFile } from "./programs.ts";
 
 export interface Tab {
@@ -27,8 +28,12 @@ export interface Engine {
 }
 
 export const ENGINES: readonly Engine[] = [
-  { name: "Firefox", programs: ["firefox-esr"], start: startFirefox },
-  { name: "WebKit", programs: ["WebKitWebDriver", "Xvfb"], start: startWebKit },
+  { name: "Firefox", programs: ["firefox-esr"], start: (home) => startFirefox(home).then(unpainted) },
+  {
+    name: "WebKit",
+    programs: ["WebKitWebDriver", "Xvfb"],
+    start: (home) => startWebKit(home).then(unpainted),
+  },
 ];
 
 const WINDOW = { width: 1280, height: 800 };
@@ -51,6 +56,17 @@ const FIREFOX_PREFERENCES = {
 };
 
 const callOf = (run: unknown, args: unknown[]) => `(async () => (${run})(...${JSON.stringify(args)}))()`;
+
+/** As in Chromium, a loaded page is laid out at a lower frame rate, and not painted. */
+function unpainted(tab: Tab): Tab {
+  const calmDown = async () => {
+    await tab.evaluate(disablePainting);
+    // A new hash keeps the document, whose frames are throttled already.
+    const isNative = await tab.evaluate(() => String(requestAnimationFrame).includes("[native code]"));
+    if (isNative) await tab.evaluate(throttleFrames, FRAME_MS);
+  };
+  return { ...tab, open: (url) => tab.open(url).then(calmDown), reload: () => tab.reload().then(calmDown) };
+}
 
 async function startFirefox(home: string): Promise<Tab> {
   const { launch } = await import("puppeteer-core");

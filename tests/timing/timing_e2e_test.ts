@@ -8,6 +8,7 @@ import { accountOf } from "../support/page_parts.ts";
 import { expect } from "../support/shown.ts";
 import { violationsOf } from "../support/watch_steps.ts";
 import { coveredControls } from "../web/monkey/screen_faults.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 
 const PANEL = "[data-timing]";
 const THUMB_WIDTH = 24;
@@ -77,9 +78,9 @@ browserTest("by keys alone: open, step, crash, stop and close", "blank", async (
   await expect(opener).toBeFocused();
 });
 
-for (
-  const [width, height, locale] of [[320, 568, "zh-CN"], [390, 844, "en-US"], [844, 390, "en-US"]] as const
-) {
+const PHONES = [[320, 568, "zh-CN"], [844, 390, "en-US"], [390, 844, "en-US"]] as const;
+
+for (const [width, height, locale] of IS_LONG_FORM ? PHONES : PHONES.slice(0, 2)) {
   browserTest(
     `at ${width}×${height}, seven buttons, the panel and its result fit`,
     "blank",

@@ -5,6 +5,7 @@ import { Prng } from "#core/base/prng.ts";
 import { SPEED_STOPS } from "#web/watch/model/speeds.ts";
 import { pageWalk } from "../support/in_process.ts";
 import { openRun } from "../support/watch_steps.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 
 /** Runs in the page: makes a move in every other animation frame, and reads the four parts after each frame. */
 async function film({ speed, moves }) {
@@ -71,7 +72,7 @@ function assertOneMoment({ headline, account, fates, members }) {
   return { cells: cells.length, headlines: led ? 1 : 0, fates: written.length };
 }
 
-for (const [seed, size] of [[1, 3], [2, 5], [3, 9]]) {
+for (const [seed, size] of IS_LONG_FORM ? [[1, 3], [2, 5], [3, 9]] : [[2, 5]]) {
   pageWalk(`all parts of Watch draw one moment, with ${size} members`, seed, async ({ page, url }) => {
     const random = new Prng(seed), counts = [];
     await openRun(page, url, size);

@@ -12,8 +12,16 @@ import { browserTest } from "#tests/support/browser.ts";
 import { violationsOf } from "#tests/support/watch_steps.ts";
 import { layoutFaults } from "#tests/support/text_boxes.ts";
 import { expect } from "#tests/support/shown.ts";
+import { IS_LONG_FORM } from "#tests/support/long_form.ts";
 
 const DAY = "2026-01-31";
+/** The first two already have each language, theme and layout. */
+const SCREENS = [
+  ["zh", "dark", 1280, 720],
+  ["en", "light", 320, 568],
+  ["en", "light", 1440, 900],
+  ["zh", "dark", 390, 844],
+] as const;
 
 browserTest(
   "a drill goes on after a reload, a file is edited and kept, and Escape leaves the terminal",
@@ -113,13 +121,7 @@ browserTest(
       if (tooWide > 0) found.push(`${tooWide} px wider than the window`);
       faults.push(...found.map((fault) => `${about.join(" ")}: ${fault}`));
     };
-    const screens = [["en", "light", 1440, 900], ["zh", "dark", 1280, 720], ["zh", "light", 390, 844], [
-      "en",
-      "dark",
-      320,
-      568,
-    ]] as const;
-    for (const [language, colorScheme, width, height] of screens) {
+    for (const [language, colorScheme, width, height] of IS_LONG_FORM ? SCREENS : SCREENS.slice(0, 2)) {
       const about = [language, colorScheme, width] as const;
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ colorScheme });

@@ -4,6 +4,7 @@
 
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
+import type { Lesson, LessonStep } from "#core/teaching/lessons/course/lesson.ts";
 import { LESSON_END, lessonHash } from "#web/addresses/lessons.ts";
 import { readCourse } from "#lessons/course.ts";
 import { pageWalk } from "../../support/in_process.ts";
@@ -70,14 +71,38 @@ async function pressEach(page: Page, isHere: () => boolean): Promise<number> {
   return pressed.size;
 }
 
+/** The lessons share their controls, so the short form takes only the steps that bring a new kind. */
+function controlKindsOf(step: LessonStep, { steps, sizes, slug }: Lesson): readonly string[] {
+  const { board, predictions, goals, moves, optional, texts } = step;
+  const parts = {
+    goals: goals.length,
+    moves,
+    optional,
+    machines: /^machine /m.test(step.setUp),
+    sideBySide: sizes.length,
+    ownDesign: slug === "27-your-cluster",
+    realMembers: slug === "real-thing",
+    hint: texts.en.hint.length,
+    isLast: step === steps.at(-1),
+  };
+  return [
+    `board ${board?.kind}`,
+    ...predictions.map(({ kind }) => `prediction ${kind}`),
+    ...Object.entries(parts).filter(([, isThere]) => isThere).map(([name]) => name),
+  ];
+}
+
 pageWalk("a double click on a button of a lesson does one thing", 1, async ({ page, url }) => {
   let count = 0, conclusionCount = 0;
-  // The lessons share their controls, so the short form takes every third.
-  const stride = IS_LONG_FORM ? 1 : 3;
-  for (const lesson of readCourse().lessons.filter((_, at) => at % stride === 0)) {
-    for (const { id } of lesson.steps) {
+  const seenKinds = new Set<string>();
+  for (const lesson of readCourse().lessons) {
+    for (const step of lesson.steps) {
+      const { id } = step;
       // This step's button reloads the page, so second_click_e2e_test.ts clicks it in a browser.
       if (id === "tab") continue;
+      const kinds = controlKindsOf(step, lesson);
+      if (!IS_LONG_FORM && kinds.every((kind) => seenKinds.has(kind))) continue;
+      for (const kind of kinds) seenKinds.add(kind);
       const address = url + lessonHash(lesson, id);
       await page.goto(address);
       await page.waitForSelector(`[data-lesson="${lesson.slug}"][data-step="${id}"]`);
@@ -88,8 +113,8 @@ pageWalk("a double click on a button of a lesson does one thing", 1, async ({ pa
     count += await pressEach(page, isAtEnd);
   }
 
-  assert(count > 300 / stride, `only ${count} buttons`);
-  assert(conclusionCount > 10 / stride, `only ${conclusionCount} conclusions`);
+  assert(count > (IS_LONG_FORM ? 300 : 40), `only ${count} buttons`);
+  assert(conclusionCount > (IS_LONG_FORM ? 10 : 0), `only ${conclusionCount} conclusions`);
 });
 
 pageWalk("a double click on a button of a brief does one thing", 1, async ({ page, url }) => {

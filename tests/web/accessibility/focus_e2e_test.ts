@@ -7,6 +7,7 @@ import { HANDOVER_MS } from "#web/kit/focus_keeper.ts";
 import { browserTest } from "../../support/browser.ts";
 import { assertShown, expect } from "../../support/shown.ts";
 import { openRun } from "../../support/watch_steps.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 declare const flotilla, stops;
 
@@ -23,17 +24,19 @@ const PAGES = {
   "setup": "main pre, main code",
   "attach": "main form input",
 };
+const KEYS = ["Tab", "Shift+Tab"];
 const STOP_COUNT_MAX = 200;
 
 browserTest("the focus is visible at every stop of the main pages", "blank", async ({ page, url }) => {
   const hidden: string[] = [];
-  for (const [address, part] of Object.entries(PAGES)) {
+  for (const [turn, [address, part]] of Object.entries(PAGES).entries()) {
     await page.goto(`${url}#/${address}`);
-    for (const size of SIZES) {
+    for (const [at, size] of SIZES.entries()) {
       await page.setViewportSize(size);
       await page.evaluate(() => new Promise(requestAnimationFrame));
       await page.waitForSelector(part, { state: "attached" });
-      for (const key of ["Tab", "Shift+Tab"]) {
+      // The short form goes forwards at one size, and backwards at the other.
+      for (const key of IS_LONG_FORM ? KEYS : [KEYS[(turn + at) % KEYS.length]]) {
         const names = await hiddenStops(page, key);
         hidden.push(...names.map((name) => `${address}, ${size.width} px, ${key}: ${name}`));
       }

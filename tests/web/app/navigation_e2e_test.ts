@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
-import { committed, onScreen, PAGES, scriptNamed, turnBack } from "./slow_pages.ts";
+import { committed, onScreen, openAnew, PAGES, scriptNamed, turnBack } from "./slow_pages.ts";
 import { alertsOf } from "../../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -13,9 +13,17 @@ browserTest(
   "going back from a page that is still loading changes nothing",
   "blank",
   async ({ page, url }) => {
-    const names = Object.keys(PAGES);
+    const names = Object.keys(PAGES), downloads: string[] = [];
+    page.on("request", (request) => downloads.push(request.url()));
 
-    for (const [at, to] of names.entries()) await turnBack(page, url, [names.at(at - 1)!, to]);
+    for (const [at, to] of names.entries()) {
+      // Each turn ends where the next begins. Only a script that has not been loaded yet can be held back.
+      if (at === 0 || downloads.some((one) => scriptNamed(PAGES[to]!).test(one))) {
+        downloads.length = 0;
+        await openAnew(page, url, names.at(at - 1)!);
+      }
+      await turnBack(page, url, to);
+    }
   },
 );
 

@@ -46,15 +46,16 @@ export function onScreen(page: Page) {
   }));
 }
 
-/** Opens `from`, navigates to `to`, and presses Back before that has loaded. Then goes forward after all. */
-export async function turnBack(
-  page: Page,
-  url: string,
-  [from, to]: readonly [string, string],
-): Promise<void> {
+/** Loads the site anew, so that it has only the scripts of this address. */
+export async function openAnew(page: Page, url: string, address: string): Promise<void> {
   await page.goto("about:blank");
-  await page.goto(`${url}#/${from}`);
+  await page.goto(`${url}#/${address}`);
   await committed(page);
+}
+
+/** Navigates to `to`, and presses Back before that has loaded. Then goes forward after all. */
+export async function turnBack(page: Page, url: string, to: string): Promise<void> {
+  const from = new URL(page.url()).hash;
   const before = await onScreen(page);
   const { promise: released, resolve: release } = Promise.withResolvers<void>();
   const script = scriptNamed(PAGES[to]!);

@@ -4,6 +4,7 @@ import type { Page } from "playwright-core";
 import { browserTest } from "../../support/browser.ts";
 import { expect } from "../../support/shown.ts";
 import { committed, PAGES, scriptNamed } from "./slow_pages.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 const moreOf = (page: Page) => page.getByRole("navigation", { name: "Pages" }).getByRole("button");
 
@@ -44,13 +45,14 @@ browserTest("a link in the top bar hands the focus to its page", "blank", async 
   await expect(page.locator(".app main")).toBeFocused();
 });
 
-for (const width of [1280, 390]) {
-  for (
-    const [from, to] of [[null, "learn"], ["setup", "lab"], [null, "run?n=7"], [
-      "setup",
-      "learn/forced-recovery/even",
-    ]]
-  ) {
+const NAVIGATIONS = [[null, "learn"], ["setup", "lab"], [null, "run?n=7"], [
+  "setup",
+  "learn/forced-recovery/even",
+]];
+
+for (const [turn, width] of [1280, 390].entries()) {
+  // The short form takes each navigation at one width, in turns.
+  for (const [from, to] of NAVIGATIONS.filter((_, at) => IS_LONG_FORM || at % 2 === turn)) {
     browserTest(
       `"More" stays open when ${to} has loaded, ${width} px wide`,
       "blank",

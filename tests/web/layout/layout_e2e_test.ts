@@ -7,6 +7,7 @@ import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
 import { layoutFaults } from "../../support/text_boxes.ts";
 import { expect } from "../../support/shown.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -63,8 +64,10 @@ for (const [placeAt, [place, open]] of PLACES.entries()) {
         await open(page, size);
         await split(page, size);
         for (const [widthAt, [width, height]] of DESKS.entries()) {
+          // The short form gives each size one window: the largest cluster gets the smallest.
+          if (!IS_LONG_FORM && sizeAt + widthAt !== DESKS.length - 1) continue;
           await page.setViewportSize({ width, height });
-          const language = await speak(sizeAt + widthAt);
+          const language = await speak(IS_LONG_FORM ? sizeAt + widthAt : sizeAt);
           for (const isSelected of [false, true]) {
             await select(page, isSelected);
             await look(size, language, width, isSelected ? "selected" : "");
@@ -78,6 +81,7 @@ for (const [placeAt, [place, open]] of PLACES.entries()) {
           }
           await select(page, false);
         }
+        if (!IS_LONG_FORM && size !== SIZES.at(-1)) continue;
         const language = await speak(sizeAt);
         await page.setViewportSize(PHONE);
         for (const tab of await phoneTabs(page)) {

@@ -10,6 +10,7 @@ import { expect } from "../../support/shown.ts";
 import { openPlayground, openRun, waitForAllMembers } from "../../support/watch_steps.ts";
 import { SCREEN_CHECKS } from "../monkey/screen_faults.ts";
 import { SCREENS } from "../monkey/steps.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -25,21 +26,23 @@ const WINDOWS = [
 ];
 const CLUSTERS = [["n=3", "zh-CN"], ["n=9", "en-US"], ["sites=3+3+3", "zh-CN"]] as const;
 
-for (const [cluster, locale] of CLUSTERS) {
+for (const [turn, [cluster, locale]] of CLUSTERS.entries()) {
+  // In the short form, the clusters share the windows out.
+  const windows = WINDOWS.filter((_, at) => IS_LONG_FORM || at % CLUSTERS.length === turn);
   browserTest(`a partition moves and covers nothing: ${cluster}, ${locale}`, "blank", async ({ url }) => {
     await using context = await newVisitor({ locale, hasTouch: true });
     const page = await context.newPage();
     await openCluster(page, `${url}#/run?${cluster}&s=7c1f`);
-    const before = await onEveryScreen(page, () => page.evaluate(placesOfParts));
+    const before = await onScreens(page, windows, () => page.evaluate(placesOfParts));
 
     await splitAndVote(page);
 
-    assert.deepEqual(await onEveryScreen(page, () => faultsOf(page)), []);
-    assert.deepEqual(await onEveryScreen(page, () => page.evaluate(placesOfParts)), before);
+    const placesAndFaults = async () => [...await page.evaluate(placesOfParts), ...await faultsOf(page)];
+    assert.deepEqual(await onScreens(page, windows, placesAndFaults), before);
     await page.setViewportSize(smallLaptop);
     await page.keyboard.press("l");
     await page.locator(".drawer .pane > :not(.wait)").first().waitFor();
-    assert.deepEqual(await onEveryScreen(page, () => faultsOf(page)), [], "with a drawer");
+    assert.deepEqual(await onScreens(page, windows, () => faultsOf(page)), [], "with a drawer");
   });
 }
 
@@ -104,7 +107,7 @@ browserTest("a notice, and the runs of a branch, cover no control", "blank", asy
   await page.keyboard.press("b");
 
   await page.locator("[data-notice]").waitFor();
-  assert.deepEqual(await onEveryScreen(page, () => faultsOf(page)), []);
+  assert.deepEqual(await onScreens(page, WINDOWS, () => faultsOf(page)), []);
 });
 
 browserTest("a notice covers no control of the intro", "site", async ({ page }) => {
@@ -181,9 +184,13 @@ async function splitAndVote(page: Page): Promise<void> {
   );
 }
 
-async function onEveryScreen(page: Page, look: () => Promise<readonly string[]>): Promise<readonly string[]> {
+async function onScreens(
+  page: Page,
+  windows: typeof WINDOWS,
+  look: () => Promise<readonly string[]>,
+): Promise<readonly string[]> {
   const found: string[] = [];
-  for (const size of WINDOWS) {
+  for (const size of windows) {
     await page.setViewportSize(size);
     await page.locator(size.width < 800 ? ".phone" : ".centre").waitFor();
     await page.waitForFunction(() =>

@@ -1,13 +1,15 @@
-// Random visitors: eight visits in `all`, and 10,000 actions in `soak`. `deno task wander` tries others.
+// Random visitors: one visit to each kind of page, and 10,000 actions in the long form. `deno task wander` tries others.
 
 import assert from "node:assert/strict";
 import { browserTest } from "../../support/browser.ts";
 import { IS_LONG_FORM } from "../../support/long_form.ts";
 import { runMonkey } from "./monkey.ts";
 
-const [visitorCount, stepCount] = IS_LONG_FORM ? [50, 200] : [8, 100];
+/** The short form visits a lesson, live members, Sizing, a large cluster and a small page. */
+const SEEDS = IS_LONG_FORM ? Array.from({ length: 50 }, (_, at) => at + 1) : [2, 3, 4, 6, 8];
+const stepCount = IS_LONG_FORM ? 200 : 25;
 
-for (let seed = 1; seed <= visitorCount; seed++) {
+for (const seed of SEEDS) {
   browserTest(
     `random actions cause no exception, false violation or fault of the screen, seed ${seed}`,
     "blank",
@@ -20,9 +22,10 @@ for (let seed = 1; seed <= visitorCount; seed++) {
 }
 
 browserTest("a seed repeats its visit", "blank", async ({ url }) => {
-  const first = await runMonkey(url, { seed: 1, stepCount: 60 });
+  const visit = { seed: 1, stepCount: IS_LONG_FORM ? 60 : 20 };
+  const first = await runMonkey(url, visit);
 
-  const second = await runMonkey(url, { seed: 1, stepCount: 60 });
+  const second = await runMonkey(url, visit);
 
-  assert.deepEqual(second.steps, first.steps);
+  assert.deepEqual(second, { steps: first.steps, faults: [] });
 });

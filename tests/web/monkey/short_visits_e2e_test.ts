@@ -1,4 +1,4 @@
-// A few short random visits to the main pages, for every change. monkey_e2e_test.ts has the longer ones.
+// Short random visits to the main pages on small screens, by a visitor who lets each screen settle.
 
 import assert from "node:assert/strict";
 import { browserTest } from "../../support/browser.ts";
