@@ -97,7 +97,7 @@ function longFormsOf(file: string): readonly TestRun[] {
 }
 
 export function tierOf(file: string): Tier {
-  const suffix = /_(?<tier>slow|e2e|soak)_test\.ts$/.exec(file)?.groups!.tier;
+  const suffix = /_(?<tier>slow|e2e|soak)_test\.ts$/.exec(file)?.groups?.tier;
   if (suffix !== undefined) return suffix as Tier;
   if (QUICK_PAGE_TESTS.includes(file)) return "quick";
   return PAGE_FOLDERS.some((folder) => file.startsWith(folder)) || runsPage(file) ? "page" : "quick";
