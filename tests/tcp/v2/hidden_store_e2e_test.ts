@@ -1,10 +1,13 @@
 // v3 clients neither see nor change the v2 store, by any route, as on etcd.
 
 import assert from "node:assert/strict";
-import type { JsonObject } from "@bufbuild/protobuf";
+import { create, fromBinary, type JsonObject, toBinary } from "@bufbuild/protobuf";
+import { fromUtf8 } from "#core/base/bytes.ts";
 import { Prng } from "#core/base/prng.ts";
 import { readSnapshotFile } from "#core/etcd/snapshot/mod.ts";
 import { KV, Lease } from "#core/member/wire/gen/rpc_pb.ts";
+import { pathOf } from "#core/member/wire/rpc.ts";
+import { channelTo } from "#workers/deno/client/grpc_channel.ts";
 import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
 import { chunksOf } from "../../support/http_chunks.ts";
@@ -135,3 +138,25 @@ Deno.test("what v2 authentication closes is open by no route of v3", async () =>
     assert.match((await askV2(endpoint, "keys/closed/name", { headers: asRoot })).text, /only-for-root/);
   });
 });
+
+Deno.test("RangeStream passes over the v2 keys, also in a response of many chunks", () =>
+  withCluster(freePorts(1), {}, async ({ endpoints: [endpoint] }) => {
+    const keys = ["A", "_", "a", "b"], channel = channelTo(`http://${endpoint}`);
+    await askV2(endpoint, "keys/k?value=secret", { method: "PUT" });
+    for (const key of keys) {
+      const body = JSON.stringify({ key: btoa(key), value: btoa("v".repeat(700_000)) });
+      await (await fetch(`http://${endpoint}/v3/kv/put`, { method: "POST", body })).text();
+    }
+    const { input, output } = KV.method.rangeStream, chunks = [], ended = Promise.withResolvers();
+
+    const call = channel.open(pathOf(KV.method.rangeStream), {
+      onMessage: (bytes) => chunks.push(fromBinary(output, bytes).rangeResponse),
+      onStatus: ended.resolve,
+    });
+    call.send(toBinary(input, create(input, { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) })));
+    call.end();
+
+    assert.equal(await ended.promise.finally(() => channel.close()), "ok");
+    assert.deepEqual(chunks.flatMap(({ kvs }) => kvs.map(({ key }) => fromUtf8(key))), keys);
+    assert.deepEqual([chunks.length, chunks.at(-1).count], [4, 4n]);
+  }));
