@@ -18,7 +18,7 @@ import { frameOf, newRun } from "../web/stage/staged_runs.ts";
 const read = (query: string) => readAddress(new URLSearchParams(query));
 
 Deno.test("an address is read as people write it", () => {
-  const printed = "n=5&timeouts=150-180,150-300&seed=1&v=7";
+  const printed = "n=5&timeouts=150-180,150-300&seed=1&v=6";
   const spellings = [
     printed,
     "timeouts=150-180,150-300&n=5",
@@ -30,11 +30,11 @@ Deno.test("an address is read as people write it", () => {
 
   for (const query of spellings) assert.equal(printAddress(read(query)), printed, query);
   for (const sizes of ["3, 5 nodes", "3 nodes,5 nodes", "3节点，5节点", "三、五"]) {
-    assert.equal(printAddress(read(`n=${sizes}`)), "n=3,5&seed=1&v=7", sizes);
+    assert.equal(printAddress(read(`n=${sizes}`)), "n=3,5&seed=1&v=6", sizes);
   }
   assert.equal(
     printAddress(read("n=London 2, Paris 1&rtt=9")),
-    "n=London=2,Paris=1&rtt=London-Paris=9&seed=1&v=7",
+    "n=London=2,Paris=1&rtt=London-Paris=9&seed=1&v=6",
   );
 });
 
