@@ -18,12 +18,12 @@ export function testManual({ isLongForm }) {
     assert.match(output, /run `npm install` in this folder first/);
   });
 
-  packageTest("printed commands lead from `./flotilla member` to a cluster that survives", async () => {
-    await followPrintedCommands("clone", "./flotilla");
-  });
-
-  // npm builds the package as it does for the README's command.
+  // The short form has both with the package that the README's command installs.
   if (isLongForm) {
+    packageTest("printed commands lead from `./flotilla member` to a cluster that survives", async () => {
+      await followPrintedCommands("clone", "./flotilla");
+    });
+
     packageTest("npm install of the Git URL in another project gives a working command", async () => {
       await machine.run(`mkdir dependent && cd dependent && echo {} > package.json
     npm install --allow-git=all git+file://${machine.root}/clone`);

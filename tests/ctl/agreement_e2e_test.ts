@@ -6,6 +6,7 @@ import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { SHORT_TIMER_FLAGS, singleMemberFlags, toolTest, withBench } from "../support/tools.ts";
 import { Authority } from "../tcp/credentials/certificates.ts";
 import { CTL, run } from "./programs.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 
 /** Standard input follows " < ". LEASE and MEMBER are the IDs that were last printed; PEER is an unused URL. */
 const TUTORIAL = [
@@ -175,6 +176,8 @@ for (const server of ["Flotilla", "etcd"]) {
       assert.deepEqual(transcripts[0], transcripts[1]);
     },
   );
+
+  if (server === "etcd" && !IS_LONG_FORM) continue;
 
   toolTest(
     ["etcd", "etcdctl"],

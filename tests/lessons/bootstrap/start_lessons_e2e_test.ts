@@ -6,15 +6,17 @@ import { eventually, MemberProcess } from "#workers/tools/local_members/member_p
 import { releaseTests } from "../../support/etcd_releases.ts";
 import { toolTest, withBench } from "../../support/tools.ts";
 import { portMap, StartReplay } from "./start_replay.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 const { lessons } = readCourse(["10-static-start", "11-discovery"]);
 
+const RELEASES = IS_LONG_FORM ? ["3.4", "3.5"] : ["3.5"];
 /** The steps of each cluster, and the releases of etcd to try. etcd cannot be given a name server of its own. */
 const CLUSTERS = [
-  { name: "a static list", ids: lessons[0]!.steps.map(({ id }) => id), releases: ["3.4", "3.5"] },
+  { name: "a static list", ids: lessons[0]!.steps.map(({ id }) => id), releases: RELEASES },
   { name: "v3 discovery", ids: ["slots", "today"], releases: [] },
   { name: "DNS", ids: ["dns", "record"], releases: [] },
-  { name: "v2 discovery", ids: ["token"], releases: ["3.4", "3.5"] },
+  { name: "v2 discovery", ids: ["token"], releases: RELEASES },
 ];
 
 for (const { name, ids, releases } of CLUSTERS) {
