@@ -234,3 +234,18 @@ Deno.test("without sh, Deno's shell runs the lines of a Procfile, with etcd as a
     null,
   );
 });
+
+// A member publishes its URLs at a tick after it has begun to serve, so slow ticks widen that gap.
+Deno.test("once a cluster is ready, each member lists the client URLs of all", async () => {
+  const flags = ["--heartbeat-interval=1000", "--election-timeout=5000"];
+  await using cluster = await startTemporaryCluster(placementOf([3]), { flags });
+
+  const lists = await Promise.all(
+    cluster.members.map(({ clientUrl }) => callMember(clientUrl, "/v3/cluster/member/list", {})),
+  );
+
+  const all = cluster.members.map(({ clientUrl }) => clientUrl).sort();
+  for (const { members } of lists) {
+    assert.deepEqual(members.flatMap(({ clientURLs = [] }) => clientURLs).sort(), all);
+  }
+});

@@ -7,10 +7,9 @@ import { isEmpty } from "#core/etcd/diagnosis/holdings.ts";
 import { SAY } from "#core/etcd/diagnosis/sentences.ts";
 import { directoryOf } from "#core/etcd/diagnosis/ways.ts";
 import type { ClusterAnswer } from "#core/etcd/start/first_start.ts";
-import type { MemberInfo } from "#core/member/io.ts";
 import type { LocalCluster } from "./local_cluster.ts";
 import { type LocalMember, memberAt } from "./members.ts";
-import { clusterOf, hasIdIn, holdingsAt } from "./probes.ts";
+import { clusterOf, hasIdIn, holdingsAt, isAtPort } from "./probes.ts";
 
 export interface ForeignMember extends ClusterAnswer {
   readonly member: LocalMember;
@@ -58,10 +57,6 @@ async function answerOf(
   }
   const isDuplicate = await hasIdIn(member, listed);
   return isDuplicate === null ? null : { ...answer, member, isDuplicate };
-}
-
-function isAtPort({ peerUrls }: MemberInfo, port: number): boolean {
-  return peerUrls.some((url) => url.endsWith(`:${port}`));
 }
 
 export async function describeForeign(

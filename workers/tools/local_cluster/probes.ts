@@ -66,6 +66,23 @@ export async function whyNotAllServing(members: readonly LocalMember[]): Promise
     .join("; ") || null;
 }
 
+/**
+ * Null once each of these members lists the client URLs of all of them. They serve before they have published those,
+ * and a program that takes its endpoints from the member list would find none.
+ */
+export async function whyNotAllPublished(members: readonly LocalMember[]): Promise<string | null> {
+  // Only the runner's own members are known by their ports.
+  const own = members.filter(({ relay }) => relay !== null);
+  const entries = (await Promise.all(own.map(memberListOf))).flatMap((list) => list ?? []);
+  const unpublished = entries.filter(({ clientUrls }) => clientUrls.length === 0);
+  const late = own.find(({ relay }) => unpublished.some((entry) => isAtPort(entry, relay!.port)));
+  return late === undefined ? null : `${late.name} has not published its client URLs`;
+}
+
+export function isAtPort({ peerUrls }: MemberInfo, port: number): boolean {
+  return peerUrls.some((url) => url.endsWith(`:${port}`));
+}
+
 /** The cluster's ID, and the membership as this member has applied it; null if it does not respond. */
 export function clusterOf(member: LocalMember): Promise<ClusterAnswer | null> {
   return fetchMembers([innerUrlOf(member)], SELF_SIGNED, LIST_TIMEOUT_MS);

@@ -8,7 +8,7 @@ import { describeForeign, findForeign } from "./foreign_data.ts";
 import type { LocalCluster } from "./local_cluster.ts";
 import type { LocalMember } from "./members.ts";
 import { addToMembership } from "./membership_calls.ts";
-import { whyNotAllServing } from "./probes.ts";
+import { whyNotAllPublished, whyNotAllServing } from "./probes.ts";
 import { waitFor, type WaitOptions } from "./waiting.ts";
 import { RUN } from "./sentences.ts";
 
@@ -49,7 +49,7 @@ export async function startProcesses(
       const { foreign, silent: [silent] } = await findForeign(cluster);
       if (!silent && foreign.length > 0) throw new ClusterError(await describeForeign(foreign, cluster));
       if (problem !== null) return problem + quorumNote(cluster);
-      return silent ? `${silent.name} has not sent its member list` : null;
+      return silent ? `${silent.name} has not sent its member list` : await whyNotAllPublished(cluster.awake);
     }, waitOptions);
   const joiners = cluster.members.filter(({ process, isFounder, dataDir }) =>
     processes.includes(process) && !isFounder && !exists(dataDir)
