@@ -35,6 +35,8 @@ interface Register extends TimedOperation {
 }
 
 const ROUNDS = 4;
+/** The storm waits for these, so that a slow machine checks no shorter history. */
+const ANSWERS_PER_FAULT = 6;
 const KEYS = ["a", "b"];
 
 const registers: SequentialModel<ReadonlyMap<string, string>, Register> = {
@@ -57,7 +59,10 @@ browserTest(
     await page.evaluate(() => flotilla.speed(1));
     for (let round = 0; round < ROUNDS; round++) {
       await begin(page, round);
-      for (let blow = 0; blow < 3; blow++) await injectFault(page, prng);
+      for (let blow = 0; blow < 3; blow++) {
+        await injectFault(page, prng);
+        await awaitAnswers(page, (blow + 1) * ANSWERS_PER_FAULT);
+      }
       if (round === 2) {
         // A second tab leaves the cluster alone.
         const second = await context.newPage();
@@ -95,10 +100,8 @@ browserTest(
       all.push({ key, wrote: null, invokedMs: nowMs, returnedMs: nowMs + 1, read });
     }
 
-    const history = inOrder(all);
-    const answered = history.filter(({ returnedAt }) => returnedAt !== null).length;
-    assert.equal(checkLinearizable(registers, history).kind, "linearizable");
-    assert.ok(answered > 65, `only ${answered} answers`);
+    const verdict = checkLinearizable(registers, inOrder(all));
+    assert.equal(verdict.kind, "linearizable", JSON.stringify(verdict));
   },
 );
 
@@ -126,6 +129,14 @@ async function begin(page: Page, round: number): Promise<void> {
     };
     for (let client = 0; client < 4; client++) void live(client);
   }, { round, keys: KEYS });
+}
+
+/** @param count since the round began. */
+async function awaitAnswers(page: Page, count: number): Promise<void> {
+  await page.waitForFunction(
+    (count) => heard.filter(({ returnedMs }) => returnedMs !== null).length >= count,
+    count,
+  );
 }
 
 async function injectFault(page: Page, prng: Prng): Promise<void> {
