@@ -9,7 +9,6 @@ import { playWay } from "./play_way.ts";
 import { buildReport, findDamage } from "../core/report/report.ts";
 import { INCIDENTS_FOLDER, readCases, unlistedCases } from "../content/cases.ts";
 import { guideFiles } from "#tests/support/guide_files.ts";
-import { IS_LONG_FORM } from "#tests/support/long_form.ts";
 
 const DAY = "2026-01-31";
 const PATIENCE_MS = 5 * 60_000;
@@ -40,8 +39,7 @@ for (const { slug, incident, ways } of [...readCases(), example]) {
     assert.deepEqual([count("shortest"), count("other") >= 2, count("worse") >= 1], [1, true, true]);
   });
 
-  const firstOther = ways.find(({ kind }) => kind === "other");
-  for (const way of ways.filter((way) => IS_LONG_FORM || way.kind !== "other" || way === firstOther)) {
+  for (const way of ways) {
     Deno.test(`${slug}: ${way.kind} ${way.name}`, () => {
       const drill = playWay(incident, way, DAY);
       assert.notEqual(drill.solvedAtMs, null, transcript(drill));
