@@ -39,3 +39,20 @@ browserTest("Share, then Embed, keeps the focus", "blank", async ({ page, url })
 
   await expect(share).toBeFocused();
 });
+
+browserTest(
+  "on a phone in landscape, Share's question and its link come into view",
+  "blank",
+  async (test) => {
+    const { page, url } = test;
+    await openRun(page, url);
+    await page.evaluate(() => flotilla.put("token", "secret"));
+    await page.setViewportSize({ width: 780, height: 390 });
+    await page.getByRole("button", { name: "Time", exact: true }).click();
+
+    await page.getByRole("button", { name: "Share this moment" }).click();
+    await expect(page.getByText("Nothing is copied yet.").first()).toBeInViewport({ ratio: 0.9 });
+    await page.getByRole("button", { name: "Copy the link" }).click();
+    await expect(page.locator("[data-run-link]")).toBeInViewport({ ratio: 0.9 });
+  },
+);

@@ -34,6 +34,12 @@ $effect(() => {
   if (shared !== null) part = null;
 });
 
+/** On a phone the box opens below the fold. If it is taller than the room there, its beginning shows. */
+function reveal(box: HTMLElement): void {
+  void [part, shared];
+  for (const element of [box, box.firstElementChild!]) element.scrollIntoView({ block: "nearest" });
+}
+
 function close(): void {
   part = null;
   sharing.close();
@@ -86,7 +92,7 @@ async function openChosen(file: File): Promise<void> {
     </button>
   {/if}
   {#if isOpen}
-    <Popover class="float box popover columns gap-8" label={text.shareShort} onclose={close}>
+    <Popover class="float box popover columns gap-8" label={text.shareShort} onclose={close} {@attach reveal}>
       {#if part === "embed"}
         <Lazy load={() => import("./embed/EmbedLines.svelte")}>
           {#snippet children(EmbedLines)}<EmbedLines />{/snippet}

@@ -47,7 +47,8 @@ function shown(whole: string): string {
 
 <style>
 ul {
-  max-height: min(14em, 28dvh);
+  /* Usually cuts a row, which shows that the list goes on where scrollbars are hidden. */
+  max-height: min(15em, 28dvh);
   white-space: normal;
 }
 ul.full {
