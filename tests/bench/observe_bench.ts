@@ -15,7 +15,7 @@ import {
 } from "#workers/tools/local_members/member_process.ts";
 import { etcdctl, tryEtcdctl } from "../support/etcdctl.ts";
 import { has } from "../support/tools.ts";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
 import { load, PUTS } from "#workers/tools/bench/load_client.ts";
 import { ETCD_PROGRAM } from "#workers/tools/bench/peer_etcd.ts";
 

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { cpSync } from "node:fs";
 import type { MemberInfo } from "#core/member/io.ts";
 import { fetchMembers } from "#workers/deno/peer/ask_peer.ts";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
 import { Prng } from "#core/base/prng.ts";
 import { retryRequest } from "../local_cluster/terminal.ts";
 import { etcdctl } from "../support/etcdctl.ts";

@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import type { DiskImage } from "#core/base/disk.ts";
 import { fetchMembers } from "#workers/deno/peer/ask_peer.ts";
-import { askMember, until } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember, until } from "#workers/tools/local_cluster/client/gateway.ts";
 import { freePorts, type MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import type { Bench } from "../support/tools.ts";
 import { type Advice, type Change, type Machine, type Site, urlOf } from "./site.ts";

@@ -18,9 +18,9 @@ import { STORY_SENTENCES_ZH } from "#core/etcd/story_sentences_zh.ts";
 import { lineIn, refusalInChinese, withCommandLines } from "#core/etcd/terminal_text.ts";
 import { localeLanguage } from "#workers/deno/process/language.ts";
 import { Log, terminalRows } from "#workers/deno/process/log.ts";
-import { phraseIn, RUN_SENTENCES_ZH } from "#workers/tools/local_cluster/sentences_zh.ts";
-import { CLUSTER_SENTENCES_ZH } from "#workers/tools/local_cluster/start_sentences_zh.ts";
-import { describeChanges } from "#workers/tools/local_cluster/status_changes.ts";
+import { phraseIn, RUN_SENTENCES_ZH } from "#workers/tools/local_cluster/text/sentences_zh.ts";
+import { CLUSTER_SENTENCES_ZH } from "#workers/tools/local_cluster/text/start_sentences_zh.ts";
+import { describeChanges } from "#workers/tools/local_cluster/text/status_changes.ts";
 
 /** Two English words in a row, outside commands. */
 const ENGLISH =

@@ -2,8 +2,8 @@
 // The fault controls of the page that `cluster view` opens.
 
 import assert from "node:assert/strict";
-import { PageControl } from "#workers/tools/local_cluster/page_control.ts";
-import { viewOf } from "#workers/tools/local_cluster/view.ts";
+import { PageControl } from "#workers/tools/local_cluster/page/page_control.ts";
+import { viewOf } from "#workers/tools/local_cluster/commands/view.ts";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
 import { browserTest } from "../support/browser.ts";
 import { accountOf, headlineOf } from "../support/page_parts.ts";

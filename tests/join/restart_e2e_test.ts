@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { cpSync, existsSync } from "node:fs";
 import { pathOf } from "#workers/command/project.js";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
 import { eventually, taskArguments } from "#workers/tools/local_members/member_process.ts";
 import { privateCases } from "./private_cases.ts";
 import { keysAt, Terminal, threeMembers } from "./terminal.ts";

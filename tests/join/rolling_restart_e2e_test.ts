@@ -8,7 +8,7 @@ import { utf8 } from "#core/base/bytes.ts";
 import { Prng } from "#core/base/prng.ts";
 import { KV } from "#core/member/wire/gen/rpc_pb.ts";
 import { fetchPeerHash } from "#workers/deno/peer/ask_peer.ts";
-import { HandCluster } from "#workers/tools/local_cluster/hand_cluster.ts";
+import { HandCluster } from "#workers/tools/local_cluster/external/external_cluster.ts";
 import { eventually, withClient } from "#workers/tools/local_members/member_process.ts";
 import type { Bench } from "../support/tools.ts";
 import { startThrottlingProxy } from "../tcp/peer/throttling_proxy.ts";

@@ -2,11 +2,11 @@
 // The live view of the tutorial's own cluster, which has a static list of members and no flag of ours.
 
 import assert from "node:assert/strict";
-import { ClusterOperator } from "#workers/tools/local_cluster/cluster_operator.ts";
-import { PageControl, type Shown } from "#workers/tools/local_cluster/page_control.ts";
-import { procfileCluster } from "#workers/tools/local_cluster/procfile_cluster.ts";
-import { startProcesses } from "#workers/tools/local_cluster/startup.ts";
-import { viewOf } from "#workers/tools/local_cluster/view.ts";
+import { ClusterOperator } from "#workers/tools/local_cluster/managed/cluster_operator.ts";
+import { PageControl, type Shown } from "#workers/tools/local_cluster/page/page_control.ts";
+import { procfileCluster } from "#workers/tools/local_cluster/procfile/procfile_cluster.ts";
+import { startProcesses } from "#workers/tools/local_cluster/managed/startup.ts";
+import { viewOf } from "#workers/tools/local_cluster/commands/view.ts";
 import { eventually, fixedPorts } from "#workers/tools/local_members/member_process.ts";
 import { browserTest } from "../support/browser.ts";
 import { accountOf } from "../support/page_parts.ts";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { shellWord } from "#core/base/shell_word.ts";
 import { pathOf } from "#workers/command/project.js";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
 import { TASK } from "../support/task.ts";
 import { LINUX, toolTest, withBench } from "../support/tools.ts";
 import { exists } from "#workers/deno/disk/files.ts";

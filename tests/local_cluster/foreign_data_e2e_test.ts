@@ -2,11 +2,11 @@
 // Stand-ins answer for the members, so that each test chooses the order.
 
 import assert from "node:assert/strict";
-import type { LocalCluster } from "#workers/tools/local_cluster/local_cluster.ts";
-import { memberAt } from "#workers/tools/local_cluster/members.ts";
-import { MembershipWatch } from "#workers/tools/local_cluster/membership_watch.ts";
-import { loadRoster } from "#workers/tools/local_cluster/roster_file.ts";
-import { startProcesses } from "#workers/tools/local_cluster/startup.ts";
+import type { LocalCluster } from "#workers/tools/local_cluster/managed/local_cluster.ts";
+import { memberAt } from "#workers/tools/local_cluster/processes/members.ts";
+import { MembershipWatch } from "#workers/tools/local_cluster/managed/membership_watch.ts";
+import { loadRoster } from "#workers/tools/local_cluster/managed/roster_file.ts";
+import { startProcesses } from "#workers/tools/local_cluster/managed/startup.ts";
 import { ONE_SITE } from "#core/cluster/sites/sites.ts";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
 import { freePortRange } from "#workers/tools/local_members/ports.ts";

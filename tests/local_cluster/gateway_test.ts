@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import http from "node:http";
 import type { AddressInfo } from "node:net";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
 
 Deno.test("a request that times out on a reused connection is not sent again", async () => {
   const paths: string[] = [], closed = Promise.withResolvers<void>();

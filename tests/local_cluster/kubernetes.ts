@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import type { MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { freePortRange } from "#workers/tools/local_members/ports.ts";
-import { waitFor } from "#workers/tools/local_cluster/waiting.ts";
+import { waitFor } from "#workers/tools/local_cluster/client/waiting.ts";
 import type { Bench } from "../support/tools.ts";
 
 export const PROGRAMS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"];

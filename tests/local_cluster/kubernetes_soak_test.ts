@@ -3,10 +3,10 @@
 
 import assert from "node:assert/strict";
 import { placementOf } from "#core/cluster/sites/placement.ts";
-import { ClusterOperator } from "#workers/tools/local_cluster/cluster_operator.ts";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
-import { perform } from "#workers/tools/local_cluster/run_request.ts";
-import { startTemporaryCluster } from "#workers/tools/local_cluster/temporary_cluster.ts";
+import { ClusterOperator } from "#workers/tools/local_cluster/managed/cluster_operator.ts";
+import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
+import { perform } from "#workers/tools/local_cluster/run/run_request.ts";
+import { startTemporaryCluster } from "#workers/tools/local_cluster/managed/temporary_cluster.ts";
 import { toolTest, withBench } from "../support/tools.ts";
 import { ControlPlane, holds, PROGRAMS } from "./kubernetes.ts";
 

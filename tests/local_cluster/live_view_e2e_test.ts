@@ -5,14 +5,14 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { type Placement, placementOf } from "#core/cluster/sites/placement.ts";
-import { ClusterOperator } from "#workers/tools/local_cluster/cluster_operator.ts";
-import { PageControl } from "#workers/tools/local_cluster/page_control.ts";
-import { startTemporaryCluster } from "#workers/tools/local_cluster/temporary_cluster.ts";
+import { ClusterOperator } from "#workers/tools/local_cluster/managed/cluster_operator.ts";
+import { PageControl } from "#workers/tools/local_cluster/page/page_control.ts";
+import { startTemporaryCluster } from "#workers/tools/local_cluster/managed/temporary_cluster.ts";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
 import { browserTest } from "../support/browser.ts";
 import { enableAuth, ROOT_LOGIN, writes } from "./terminal.ts";
 import { findProgram } from "../support/programs.ts";
-import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
+import { callMember } from "#workers/tools/local_cluster/client/member_calls.ts";
 import { row, untilWhole } from "../attach/attach_steps.ts";
 import { accountOf, headlineOf, openTab } from "../support/page_parts.ts";
 import { expect } from "../support/shown.ts";

@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { placementOf } from "#core/cluster/sites/placement.ts";
-import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
-import { localClusterOf } from "#workers/tools/local_cluster/placed_cluster.ts";
-import { checkCommands, shellCommandOf } from "#workers/tools/local_cluster/procfile.ts";
-import { startTemporaryCluster } from "#workers/tools/local_cluster/temporary_cluster.ts";
+import { callMember } from "#workers/tools/local_cluster/client/member_calls.ts";
+import { localClusterOf } from "#workers/tools/local_cluster/managed/placed_cluster.ts";
+import { checkCommands, shellCommandOf } from "#workers/tools/local_cluster/procfile/procfile.ts";
+import { startTemporaryCluster } from "#workers/tools/local_cluster/managed/temporary_cluster.ts";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
 import { freePortRange } from "#workers/tools/local_members/ports.ts";
 import { releaseTests } from "../support/etcd_releases.ts";

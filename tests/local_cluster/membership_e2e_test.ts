@@ -2,7 +2,7 @@
 // restarts.
 
 import assert from "node:assert/strict";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
 import { baseMemberFlags, withBench } from "../support/tools.ts";
 import { enableAuth, put, retryRequest, ROOT_LOGIN, Terminal, writes } from "./terminal.ts";

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { request } from "node:http";
-import { PageControl } from "#workers/tools/local_cluster/page_control.ts";
+import { PageControl } from "#workers/tools/local_cluster/page/page_control.ts";
 
 const PAGE = "http://127.0.0.1:5380";
 const CRASH = [{ kind: "crash", member: "infra1" }];

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import process from "node:process";
-import { parseProcfile } from "#workers/tools/local_cluster/procfile.ts";
+import { parseProcfile } from "#workers/tools/local_cluster/procfile/procfile.ts";
 import { etcdctl, etcdctlTest, tryEtcdctl } from "../support/etcdctl.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
 import { type Bench, runCluster, withBench } from "../support/tools.ts";

@@ -1,7 +1,7 @@
 // Why a Procfile's members take no fault.
 
 import assert from "node:assert/strict";
-import { ProcfileLinks } from "#workers/tools/local_cluster/procfile_links.ts";
+import { ProcfileLinks } from "#workers/tools/local_cluster/procfile/procfile_links.ts";
 
 Deno.test("members that are still starting are not taken for etcd's own", async () => {
   // Nothing can listen at port 0.

@@ -5,8 +5,8 @@
 import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
 import type { LocalStatus } from "#core/cluster/local_status.ts";
-import { askRunner } from "#workers/tools/local_cluster/cluster_control.ts";
-import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
+import { askRunner } from "#workers/tools/local_cluster/run/control_port.ts";
+import { callMember } from "#workers/tools/local_cluster/client/member_calls.ts";
 import { eventually, type MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { withBench } from "../support/tools.ts";
 import { enableAuth, ROOT_LOGIN, Terminal } from "./terminal.ts";

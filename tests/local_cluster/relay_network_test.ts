@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { roundTripMs } from "#core/cluster/sites/sites.ts";
-import { RelayNetwork } from "#workers/tools/local_cluster/relay_network.ts";
+import { RelayNetwork } from "#workers/tools/local_cluster/processes/relay_network.ts";
 
 Deno.test("a site that was empty at the start has its round trips once it gets a member", () => {
   const sites = [{ name: "A", members: ["infra1"] }];

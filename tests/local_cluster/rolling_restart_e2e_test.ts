@@ -1,7 +1,7 @@
 // `cluster run restart` with several members.
 
 import assert from "node:assert/strict";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
 import { withBench } from "../support/tools.ts";
 import { Terminal, writes } from "./terminal.ts";
 

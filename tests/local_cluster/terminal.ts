@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import type { LocalStatus } from "#core/cluster/local_status.ts";
-import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
+import { callMember } from "#workers/tools/local_cluster/client/member_calls.ts";
 import { eventually, MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { freePortRange, isFree } from "#workers/tools/local_members/ports.ts";
 import denoJson from "../../deno.json" with { type: "json" };

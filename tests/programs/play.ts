@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Etcd3 } from "etcd3";
 import { placementOf } from "#core/cluster/sites/placement.ts";
-import { startTemporaryCluster } from "#workers/tools/local_cluster/temporary_cluster.ts";
+import { startTemporaryCluster } from "#workers/tools/local_cluster/managed/temporary_cluster.ts";
 import { eventually, MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { DEBIAN_PYTHON } from "../support/programs.ts";
 import { withBench } from "../support/tools.ts";

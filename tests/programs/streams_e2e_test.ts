@@ -14,7 +14,7 @@ import { Lock } from "#core/member/wire/gen/v3lock_pb.ts";
 import { pathOf } from "#core/member/wire/rpc.ts";
 import { channelTo, REQUIRE_LEADER } from "#workers/deno/client/grpc_channel.ts";
 import { frameOf } from "#workers/deno/grpc/grpc_wire.ts";
-import { startTemporaryCluster } from "#workers/tools/local_cluster/temporary_cluster.ts";
+import { startTemporaryCluster } from "#workers/tools/local_cluster/managed/temporary_cluster.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
 import { CTL } from "../ctl/programs.ts";
 import { withBench } from "../support/tools.ts";

@@ -3,13 +3,13 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { placementOf } from "#core/cluster/sites/placement.ts";
-import { ClusterOperator } from "#workers/tools/local_cluster/cluster_operator.ts";
-import { LocalCluster } from "#workers/tools/local_cluster/local_cluster.ts";
-import { partsOf } from "#workers/tools/local_cluster/placed_cluster.ts";
-import { startProcesses } from "#workers/tools/local_cluster/startup.ts";
+import { ClusterOperator } from "#workers/tools/local_cluster/managed/cluster_operator.ts";
+import { LocalCluster } from "#workers/tools/local_cluster/managed/local_cluster.ts";
+import { partsOf } from "#workers/tools/local_cluster/managed/placed_cluster.ts";
+import { startProcesses } from "#workers/tools/local_cluster/managed/startup.ts";
 import { readLines } from "#web/pages/attach/connection/json_lines.ts";
 import { type Recording, writeRecording } from "./recording.ts";
-import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
+import { callMember } from "#workers/tools/local_cluster/client/member_calls.ts";
 
 const FAILOVER_COUNT = 30;
 const POLL_MS = 10;

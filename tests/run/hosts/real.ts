@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import http from "node:http";
 import { createInterface } from "node:readline";
-import { askMember, until } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember, until } from "#workers/tools/local_cluster/client/gateway.ts";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import type { TestCluster } from "../../support/test_cluster.ts";
 import type { Host } from "./script.ts";

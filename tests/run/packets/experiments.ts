@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { setTimeout as delay } from "node:timers/promises";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
 import { waitFor } from "#workers/tools/run/real_cluster.ts";
 import { behindPacketFilters, behindRelays, FOUNDERS, SPARE, type Testbed } from "./testbeds.ts";
 

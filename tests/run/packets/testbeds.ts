@@ -7,7 +7,7 @@ import { rmSync } from "node:fs";
 import type { MemberId } from "#core/base/ids.ts";
 import { equivalentCommand } from "#core/cluster/actions/action_rows.ts";
 import { parsePlacement } from "#core/cluster/sites/placement_text.ts";
-import { startTemporaryCluster } from "#workers/tools/local_cluster/temporary_cluster.ts";
+import { startTemporaryCluster } from "#workers/tools/local_cluster/managed/temporary_cluster.ts";
 
 export const FOUNDERS = [1, 2, 3];
 /** Has an address, but is neither added nor started. */

@@ -1,7 +1,7 @@
 // A follower counts only the peers that it has heard in its term. It asks an etcd follower with a stale pre-vote.
 
 import assert from "node:assert/strict";
-import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
+import { callMember } from "#workers/tools/local_cluster/client/member_calls.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
 import { releaseTests } from "../../support/etcd_releases.ts";
 import { baseMemberFlags, withBench } from "../../support/tools.ts";

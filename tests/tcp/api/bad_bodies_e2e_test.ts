@@ -14,8 +14,8 @@ import { GAME_ROUTES } from "#extras/game/tools/routes.js";
 import { siteServer } from "#workers/command/site/site_server.js";
 import { admit, type Route } from "#workers/routes/admit.js";
 import { ROUTES } from "#workers/routes/routes.js";
-import { serveBridge } from "#workers/tools/local_cluster/etcd_bridge.ts";
-import { PageControl } from "#workers/tools/local_cluster/page_control.ts";
+import { serveBridge } from "#workers/tools/local_cluster/page/etcd_bridge.ts";
+import { PageControl } from "#workers/tools/local_cluster/page/page_control.ts";
 import { freePorts, type MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { type Bench, SHORT_TIMER_FLAGS, singleMemberFlags, withBench } from "../../support/tools.ts";
 

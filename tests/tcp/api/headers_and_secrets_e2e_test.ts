@@ -1,7 +1,7 @@
 // What a member tells clients that have logged in another way, not at all, or with mistyped HTTP.
 
 import assert from "node:assert/strict";
-import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
+import { callMember } from "#workers/tools/local_cluster/client/member_calls.ts";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { enableAuth, ROOT_LOGIN } from "../../local_cluster/terminal.ts";
 import { singleMemberFlags, toolTest, withBench } from "../../support/tools.ts";

@@ -2,7 +2,7 @@
 // the member's memory stays within bounds.
 
 import assert from "node:assert/strict";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
 import { Buffer } from "node:buffer";
 import net from "node:net";
 import { utf8 } from "#core/base/bytes.ts";

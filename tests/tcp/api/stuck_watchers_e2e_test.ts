@@ -7,7 +7,7 @@ import http from "node:http";
 import { createInterface } from "node:readline";
 import { Prng } from "#core/base/prng.ts";
 import { LAG_BYTES_MAX } from "#core/member/kv/kept_history.ts";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { withCluster } from "../../support/test_cluster.ts";
 import { LINUX, toolTest } from "../../support/tools.ts";

@@ -6,7 +6,7 @@ import net from "node:net";
 import { FAULT_PORT_PATH, FAULTS_PATH, NO_FAULTS } from "#core/etcd/link_faults.ts";
 import { denoArguments } from "#workers/command/deno_arguments.js";
 import { TRACE_PATH } from "#workers/deno/api/trace_stream.ts";
-import { askMember, findHandMembers } from "#workers/tools/local_cluster/hand_members.ts";
+import { askMember, findHandMembers } from "#workers/tools/local_cluster/external/fault_listeners.ts";
 import { privateCases } from "../../join/private_cases.ts";
 import { type Bench, LINUX, toolTest, withBench } from "../../support/tools.ts";
 import { Authority, type Certificate } from "../credentials/certificates.ts";

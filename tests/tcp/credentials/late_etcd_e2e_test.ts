@@ -1,6 +1,6 @@
 // A voter that has never answered counts as Flotilla. If the quorum needs it, the member must wait and see.
 
-import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
+import { callMember } from "#workers/tools/local_cluster/client/member_calls.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
 import { baseMemberFlags, singleMemberFlags, toolTest, withBench } from "../../support/tools.ts";
 import { assertLogins, hashesAt } from "./logins.ts";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
 import { readSnapshotFile } from "#core/etcd/snapshot/mod.ts";
-import { callMember, streamFromMember } from "#workers/tools/local_cluster/member_calls.ts";
+import { callMember, streamFromMember } from "#workers/tools/local_cluster/client/member_calls.ts";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
 
 /** The token, or null for a wrong password. It waits while the member cannot tell. */

@@ -5,7 +5,7 @@
 
 import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
-import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
+import { callMember } from "#workers/tools/local_cluster/client/member_calls.ts";
 import { eventually, freePorts, type MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { programOf } from "../../support/etcd_releases.ts";
 import { IS_LONG_FORM } from "../../support/long_form.ts";

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { cpSync } from "node:fs";
-import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
+import { callMember } from "#workers/tools/local_cluster/client/member_calls.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
 import { releaseTests } from "../../support/etcd_releases.ts";
 import { baseMemberFlags, type Bench, singleMemberFlags, withBench } from "../../support/tools.ts";

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { cpSync } from "node:fs";
 import { Prng } from "#core/base/prng.ts";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
 import { toolTest, withBench } from "../../support/tools.ts";
 import { Authority } from "../credentials/certificates.ts";
 import { HandCluster, listOf } from "./hand_cluster.ts";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import type { Prng } from "#core/base/prng.ts";
 import { eventually, freePorts, type MemberProcess } from "#workers/tools/local_members/member_process.ts";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
 import { CTL, run } from "../../ctl/programs.ts";
 import { retryRequest, writes } from "../../local_cluster/terminal.ts";
 import type { Bench } from "../../support/tools.ts";

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
 import { cpSync } from "node:fs";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { singleMemberFlags, withBench } from "../../support/tools.ts";
 

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
 import {
   freePorts,
   memberFlags,

@@ -1,7 +1,7 @@
 // Which peers a server counts as connected when it judges a membership change.
 
 import assert from "node:assert/strict";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
 import { type TestCluster, withCluster } from "../../support/test_cluster.ts";
 import { LINUX, toolTest } from "../../support/tools.ts";

@@ -9,8 +9,8 @@ import { shellWord } from "#core/base/shell_word.ts";
 import { placementOf } from "#core/cluster/sites/placement.ts";
 import { KV, Lease, Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
 import { frame, PREFACE, TYPE } from "#workers/deno/http2/frames.ts";
-import { askMember, request } from "#workers/tools/local_cluster/gateway.ts";
-import { startTemporaryCluster } from "#workers/tools/local_cluster/temporary_cluster.ts";
+import { askMember, request } from "#workers/tools/local_cluster/client/gateway.ts";
+import { startTemporaryCluster } from "#workers/tools/local_cluster/managed/temporary_cluster.ts";
 import type { GrpcClient } from "#workers/tools/local_members/grpc_client.ts";
 import {
   eventually,

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { lookup } from "node:dns/promises";
 import http from "node:http";
 import { text } from "node:stream/consumers";
-import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { retryRequest } from "../../local_cluster/terminal.ts";
 import { baseMemberFlags, LINUX, singleMemberFlags, toolTest, withBench } from "../../support/tools.ts";

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { cpSync } from "node:fs";
-import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
+import { callMember } from "#workers/tools/local_cluster/client/member_calls.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
 import { baseMemberFlags, singleMemberFlags, toolTest, withBench } from "../../support/tools.ts";
 

@@ -8,7 +8,7 @@ import { readSnapshotFile } from "#core/etcd/snapshot/mod.ts";
 import { KV, Lease } from "#core/member/wire/gen/rpc_pb.ts";
 import { pathOf } from "#core/member/wire/rpc.ts";
 import { channelTo } from "#workers/deno/client/grpc_channel.ts";
-import { callMember } from "#workers/tools/local_cluster/member_calls.ts";
+import { callMember } from "#workers/tools/local_cluster/client/member_calls.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
 import { chunksOf } from "../../support/http_chunks.ts";
 import { IS_LONG_FORM } from "../../support/long_form.ts";

@@ -4,8 +4,8 @@
 import type { Browser, Locator, Page } from "playwright-core";
 import { crashesHash, TWO_RANGES_QUERY } from "#web/addresses/crashes.ts";
 import { pathOf } from "#workers/command/project.js";
-import { PageControl } from "#workers/tools/local_cluster/page_control.ts";
-import { viewOf } from "#workers/tools/local_cluster/view.ts";
+import { PageControl } from "#workers/tools/local_cluster/page/page_control.ts";
+import { viewOf } from "#workers/tools/local_cluster/commands/view.ts";
 import { Terminal, threeMembers } from "../../join/terminal.ts";
 import { indexedPng } from "../../support/indexed_png.ts";
 import { withBench } from "../../support/tools.ts";

@@ -2,7 +2,7 @@
 // members, so leadership is moved to the simulated winner: but only if both clusters held an election, and
 // each winner could have won it. Any other change of leader or term is a difference.
 
-import { ClusterError } from "../local_cluster/local_cluster.ts";
+import { ClusterError } from "../local_cluster/managed/local_cluster.ts";
 import { describeObservation, nameList } from "./observation.ts";
 import { ELECTION_MS, QUORUM_READ, type RealCluster, waitFor } from "./real_cluster.ts";
 import type { Election } from "./simulated_elections.ts";

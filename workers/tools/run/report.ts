@@ -9,7 +9,7 @@ import {
   ScenarioRunner,
   type ScenarioStep,
 } from "#core/teaching/lessons/mod.ts";
-import { ClusterError } from "../local_cluster/local_cluster.ts";
+import { ClusterError } from "../local_cluster/managed/local_cluster.ts";
 import { agrees, type Comparison, type Outcome } from "./comparison.ts";
 import { describeUncertain } from "./observation.ts";
 import type { RealOptions } from "./real_cluster.ts";

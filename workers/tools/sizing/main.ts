@@ -193,7 +193,7 @@ async function runForReal(args: ArgumentsOf<typeof SIZING>): Promise<number> {
     console.error(text.answers.sentences(Object.values(refusalOf(result, text))));
     return 1;
   }
-  const { ClusterError } = await import("../local_cluster/local_cluster.ts");
+  const { ClusterError } = await import("../local_cluster/managed/local_cluster.ts");
   try {
     if (flags.measure === null) {
       if (!flags.json) {

@@ -8,7 +8,7 @@ import { footprintOf } from "#core/teaching/sizing/model/footprint.ts";
 import { printBytes, printCount, rounded } from "#core/teaching/sizing/model/quantities.ts";
 import type { Recommendation } from "#core/teaching/sizing/model/result.ts";
 import { storageFlags, totalWritesPerSecond, type Workload } from "#core/teaching/sizing/model/workload.ts";
-import { startTemporaryCluster } from "../local_cluster/temporary_cluster.ts";
+import { startTemporaryCluster } from "../local_cluster/managed/temporary_cluster.ts";
 import { resultJson } from "./json.ts";
 import { tableLines } from "../cli/columns.ts";
 import type { RunOptions } from "./verify_report.ts";

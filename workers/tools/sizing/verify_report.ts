@@ -15,9 +15,9 @@ import { assumedFlags } from "#core/teaching/sizing/real_commands.ts";
 import { isWorthShowing } from "#core/teaching/sizing/tolerance_table.ts";
 import { lossLabel } from "#core/teaching/sizing/verdict.ts";
 import { FLOTILLA_VERSION } from "../../deno/version.ts";
-import { ClusterError, type LocalCluster } from "../local_cluster/local_cluster.ts";
-import { callMember } from "../local_cluster/member_calls.ts";
-import { startTemporaryCluster } from "../local_cluster/temporary_cluster.ts";
+import { ClusterError, type LocalCluster } from "../local_cluster/managed/local_cluster.ts";
+import { callMember } from "../local_cluster/client/member_calls.ts";
+import { startTemporaryCluster } from "../local_cluster/managed/temporary_cluster.ts";
 import { bySiteName, resultJson } from "./json.ts";
 import { type MeasuredRow, type Timing, Trial } from "./verify.ts";
 

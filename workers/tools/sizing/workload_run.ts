@@ -5,9 +5,9 @@ import { readdirSync, statSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { compactionCycle } from "#core/teaching/sizing/model/capacity.ts";
 import { type KeySet, keySetsOf, type Workload } from "#core/teaching/sizing/model/workload.ts";
-import { request } from "../local_cluster/gateway.ts";
-import { callMember } from "../local_cluster/member_calls.ts";
-import { ClusterError } from "../local_cluster/local_cluster.ts";
+import { request } from "../local_cluster/client/gateway.ts";
+import { callMember } from "../local_cluster/client/member_calls.ts";
+import { ClusterError } from "../local_cluster/managed/local_cluster.ts";
 
 const IN_FLIGHT_MAX = 64;
 /** etcd's defaults allow 128 operations and 1.5 MiB in a transaction. */

@@ -1,0 +1,56 @@
+// `cluster view`: serves the live view of members that run in other terminals, or on other machines.
+
+import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
+import { readClientUrls } from "#core/etcd/join/shorthand.ts";
+import { FLOTILLA } from "#core/base/command_name.ts";
+import type { Language } from "#core/base/language.ts";
+import { openBrowser } from "#workers/command/site/open_browser.js";
+import { onSignal } from "#workers/deno/process/signals.ts";
+import { servePage } from "../../cli/page_server.ts";
+import { UsageError } from "../../cli/tool.ts";
+import { ClusterError } from "../text/cluster_error.ts";
+import { HandCluster } from "../external/external_cluster.ts";
+import { PageControl, type Shown } from "../page/page_control.ts";
+import { END_SIGNALS } from "./start.ts";
+import { RUN } from "../text/sentences.ts";
+import { phraseIn } from "../text/sentences_zh.ts";
+
+/** @returns the exit code, after Ctrl-C. */
+export async function viewCluster(
+  addresses: readonly string[],
+  { opensPage, language }: { readonly opensPage: boolean; readonly language: Language },
+): Promise<number> {
+  const endpoints = readClientUrls(addresses.join() || "localhost")?.slice(0, MEMBER_COUNT_MAX);
+  if (endpoints === undefined) throw new UsageError("view takes client addresses, such as localhost:2379");
+  const served = await servePage("", language);
+  // The server has said why it could not start.
+  if (!URL.canParse(served.url)) return 1;
+  const shown = viewOf(endpoints), phrase = phraseIn(language);
+  const page = new PageControl(shown, () => Promise.resolve(served));
+  console.log(phrase(RUN.liveView(page.url)));
+  if (opensPage) openBrowser(page.url);
+  await new Promise((resolve) => onSignal(END_SIGNALS, resolve));
+  await page.close();
+  served.close();
+  const { cuts, delays } = shown.status;
+  if (cuts.length + delays.length > 0) {
+    console.log(`\n${phrase(RUN.faultsRemain())}\n  ${FLOTILLA} cluster run heal`);
+  }
+  return 0;
+}
+
+/** The page reads the members itself. This process injects the faults, which no page may. */
+export function viewOf(endpoints: readonly string[]): Shown {
+  const cluster = new HandCluster(endpoints);
+  return {
+    get status() {
+      return { ...cluster.status, endpoints };
+    },
+    act: (commands) => cluster.act(commands),
+    // Members that take no faults can still be watched.
+    beforeStatus: () =>
+      cluster.refresh().catch((error) => {
+        if (!(error instanceof ClusterError)) throw error;
+      }),
+  };
+}
