@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { planSetup, type SetupForm, TUTORIALS } from "#core/etcd/setup/mod.ts";
-import { formFromQuery, formToQuery, resized, tutorialOf } from "#web/pages/setup/form.ts";
+import { formToQuery, resized, tutorialOf } from "#web/pages/setup/form.ts";
 import { filesOf, kindsOf, savedText, splitAtMatches, underlinedTexts } from "#web/pages/setup/output.ts";
 import { stubGlobals } from "../support/stub_globals.ts";
 import { mistakeIn } from "#web/addresses/address_form.ts";
-import { addressForm } from "#web/pages/setup/address_form.ts";
+import { addressForm, formFromQuery } from "#web/pages/setup/address_form.ts";
 
 const setupPlace = (form) => ({ pageName: "setup", path: [], query: formToQuery(form) });
 

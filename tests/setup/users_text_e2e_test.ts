@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { parse } from "yaml";
 import { Prng } from "#core/base/prng.ts";
 import { planSetup } from "#core/etcd/setup/mod.ts";
-import { formFromQuery } from "#web/pages/setup/form.ts";
+import { formFromQuery } from "#web/pages/setup/address_form.ts";
 import { filesOf, savedText } from "#web/pages/setup/output.ts";
 import { hostileText } from "../support/hostile_text.ts";
 import { toolTest, withBench } from "../support/tools.ts";

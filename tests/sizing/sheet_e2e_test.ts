@@ -2,7 +2,7 @@
 // The sheet on paper and on the clipboard, and its production files on real etcd.
 
 import assert from "node:assert/strict";
-import { formFromQuery } from "#web/pages/setup/form.ts";
+import { formFromQuery } from "#web/pages/setup/address_form.ts";
 import { loopbackForm, programsBeside, succeeded, TestDeployment } from "../setup/machines.ts";
 import { browserTest } from "../support/browser.ts";
 import { has, withBench } from "../support/tools.ts";

@@ -12,10 +12,12 @@ import { healthyLatenciesMs } from "#core/teaching/sizing/model/client_view.ts";
 import { footprintOf } from "#core/teaching/sizing/model/footprint.ts";
 import { describe, describeText, type Fields, withSites } from "#core/teaching/sizing/model/description.ts";
 import { spreadOver } from "#core/teaching/sizing/model/sizes_compared.ts";
-import { formFromQuery, formToQuery as setupQueryOf, sitesOf, withTutorial } from "#web/pages/setup/form.ts";
+import { formFromQuery } from "#web/pages/setup/address_form.ts";
+import { formToQuery as setupQueryOf, sitesOf, withTutorial } from "#web/pages/setup/form.ts";
 import { descriptionOf } from "#web/pages/setup/sizing_link.ts";
 import { withMemberIn } from "#web/pages/sizing/description/edit_sites.ts";
-import { ignoredIn, queryOf, roundTripIn, statedIn, withTableSettings } from "#web/pages/sizing/link.ts";
+import { roundTripIn } from "#web/pages/sizing/address_form.ts";
+import { ignoredIn, queryOf, statedIn, withTableSettings } from "#web/pages/sizing/link.ts";
 import { setupHash } from "#web/pages/sizing/setup_link.ts";
 import { hashOf, parseHash } from "#web/addresses/place.ts";
 

@@ -1,7 +1,7 @@
 // The members' shared settings in the setup page's address. Sizing writes them, and the setup page keeps them.
 
 import { REVIEW_PARTS, SETUP_RELEASES, type Tuning, TUTORIALS } from "#core/etcd/setup/form.ts";
-import { type Check, like, oneOf } from "./address_form.ts";
+import { like, oneOf, type Parser, Refusal, valuesIn } from "./address_form.ts";
 
 const DEFAULTS: Tuning = TUTORIALS.tenNet;
 
@@ -24,28 +24,46 @@ const QUOTA = /^[1-9]\d{4,12}$/;
 const RETENTION = /^[1-9]\d{0,7}(\.\d{1,16})?[smh]$|^[1-9]\d{0,9}(?=revisions$)/;
 const COUNT = /^[1-9]\d{0,7}$/;
 
-/** For every setting but the timeouts, which must also fit each other. */
-export const TUNING_CHECKS: Readonly<Record<string, Check>> = {
+/** etcd's limit. */
+const ELECTION_MS_MAX = 50_000;
+
+export const TUNING_PARSERS = {
+  "timeouts": timeoutsIn,
   "release": oneOf(SETUP_RELEASES),
-  "quota": like(QUOTA, `${DEFAULTS.quotaBytes}`),
+  "quota": numberLike(QUOTA, DEFAULTS.quotaBytes),
   "retention": like(RETENTION, "1h"),
-  "snapshot-count": like(COUNT, "10000"),
-  "max-request-bytes": like(COUNT, "2097152"),
-  "without": (text) => text.split(" ").filter(Boolean).map(oneOf(REVIEW_PARTS)).find(Boolean) ?? null,
+  "snapshot-count": numberLike(COUNT, 10_000),
+  "max-request-bytes": numberLike(COUNT, 2_097_152),
+  "without": partsIn,
 };
 
-/** A value that fails its check never reaches the files. */
 export function tuningIn(query: URLSearchParams): Tuning {
-  const matched = (name: string, pattern: RegExp) => query.get(name)?.match(pattern)?.[0];
-  const count = (name: string) => Number(matched(name, COUNT)) || null;
-  const { heartbeat, election } = query.get("timeouts")?.match(TIMEOUTS)?.groups ?? {};
+  const values = valuesIn(query, TUNING_PARSERS);
   return {
-    timeouts: heartbeat && election ? { heartbeatMs: Number(heartbeat), electionMs: Number(election) } : null,
-    release: SETUP_RELEASES.find((release) => release === query.get("release")) ?? DEFAULTS.release,
-    quotaBytes: Number(matched("quota", QUOTA) ?? DEFAULTS.quotaBytes),
-    retention: matched("retention", RETENTION) ?? DEFAULTS.retention,
-    snapshotCount: count("snapshot-count"),
-    requestBytesMax: count("max-request-bytes"),
-    without: REVIEW_PARTS.filter((part) => query.get("without")?.split(" ").includes(part)),
+    timeouts: values.timeouts ?? null,
+    release: values.release ?? DEFAULTS.release,
+    quotaBytes: values.quota ?? DEFAULTS.quotaBytes,
+    retention: values.retention ?? DEFAULTS.retention,
+    snapshotCount: values["snapshot-count"] ?? null,
+    requestBytesMax: values["max-request-bytes"] ?? null,
+    without: values.without ?? [],
   };
+}
+
+/** Refuses those with which etcd would not start. */
+function timeoutsIn(text: string): Tuning["timeouts"] | Refusal {
+  const { heartbeat, election } = TIMEOUTS.exec(text)?.groups ?? {};
+  const [heartbeatMs, electionMs] = [Number(heartbeat), Number(election)];
+  const starts = 5 * heartbeatMs <= electionMs && electionMs <= ELECTION_MS_MAX;
+  return starts ? { heartbeatMs, electionMs } : new Refusal({ kind: "notTimeouts" });
+}
+
+function numberLike(pattern: RegExp, example: number): Parser<number> {
+  return (text) =>
+    pattern.test(text) ? Number(text) : new Refusal({ kind: "notLike", example: `${example}` });
+}
+
+function partsIn(text: string): Tuning["without"] | Refusal {
+  const named = text.split(" ").filter(Boolean).map(oneOf(REVIEW_PARTS));
+  return named.find((part) => part instanceof Refusal) ?? REVIEW_PARTS.filter((part) => named.includes(part));
 }

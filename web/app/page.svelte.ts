@@ -99,9 +99,9 @@ export class Page {
     this.notice = withReload(sentence, () => this.text.nav.reload);
   }
 
-  /** Says that the address with these parts leads nowhere. */
-  reportUnknown(path: readonly string[]): void {
-    const address = `#/${path.join("/")}`.replace(/(?<=^.{40}).+/, "…");
+  /** Says that the address, as it was typed, leads nowhere. */
+  reportUnknown(): void {
+    const address = BROWSER_ADDRESS.hash.replace(/\?.*/, "").replace(/(?<=^.{40}).+/, "…");
     this.inform(() => this.text.nav.unknown(address));
   }
 }

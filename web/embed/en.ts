@@ -9,7 +9,6 @@ export const embedEn = {
   sharedSays: "It is paused until you run it. Then select a member to crash it.",
   withoutRule: "Without this rule:",
   failed: (why: string) => `This cannot be shown: ${why}.`,
-  badSize: (max: number) => `the number of members must be from 1 to ${max}`,
   holdsCode: "it contains code. Open it in Flotilla to read the code first",
 };
 

@@ -5,12 +5,12 @@ import { mount } from "svelte";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 import { installConsole } from "../watch/layout/console/console.ts";
-import { type LanguageCode, languageIn, parameterIn } from "../addresses/place.ts";
+import { type LanguageCode, languageIn } from "../addresses/place.ts";
 import { Page } from "../app/page.svelte.ts";
 import { createSession } from "../watch/state/session.ts";
 import { Settings } from "../app/settings.svelte.ts";
 import { faultSentence, shortText } from "../pages/bad_address/sentences.ts";
-import { sideMistakeIn, subjectPlace } from "./addresses.ts";
+import { optionsIn, sideMistakeIn, subjectPlace } from "./addresses.ts";
 import { embedEn } from "./en.ts";
 import { embedZh } from "./zh.ts";
 import EmbedPage from "./EmbedPage.svelte";
@@ -41,7 +41,7 @@ export async function startEmbed(): Promise<void> {
   const { page } = session;
   if (mistake) page.notice = () => page.text.about(shortText(mistake), faultSentence(mistake.fault, page));
   session.player.runs.compare(null);
-  const starts = parameterIn(address, "play") === "1";
+  const starts = optionsIn(address).play === "1";
   if (starts) page.act(playSubject(session, subject));
   else session.player.pause();
   const target = document.getElementById("app")!;
@@ -56,9 +56,8 @@ async function readerSettings(address: URL): Promise<Settings> {
   const language: LanguageCode | null = languageIn(address);
   await settings.ready;
   if (language !== null) await settings.use(language);
-  const theme = parameterIn(address, "theme");
   // Without a theme parameter, follow the host page rather than the visitor's saved theme.
-  settings.theme = theme === "light" || theme === "dark" ? theme : "auto";
+  settings.theme = optionsIn(address).theme ?? "auto";
   const root = document.documentElement;
   root.lang = settings.text.htmlLang;
   if (settings.theme === "auto") delete root.dataset["theme"];

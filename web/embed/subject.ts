@@ -3,7 +3,6 @@
 
 import { brokenRuleOf } from "#core/cluster/broken_rules.ts";
 import { isAction } from "#core/cluster/events.ts";
-import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
 import type { Place } from "../addresses/place.ts";
 import type { Session } from "../watch/state/session.ts";
 import type { EmbedStrings } from "./en.ts";
@@ -54,10 +53,6 @@ export async function openSubject(session: Session, place: Place, text: EmbedStr
 }
 
 async function openQuery(session: Session, query: URLSearchParams, text: EmbedStrings): Promise<void> {
-  const size = parseFloat(query.get("n") ?? "1");
-  if (!Number.isInteger(size) || size < 1 || size > MEMBER_COUNT_MAX) {
-    throw new Error(text.badSize(MEMBER_COUNT_MAX));
-  }
   const reading = await readRunQuery(query);
   // The site's own notice speaks of a sender, and of the visitor's cluster.
   if (reading.kind === "broken") throw new Failure(reading.why);

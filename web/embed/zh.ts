@@ -11,6 +11,5 @@ export const embedZh: EmbedStrings = {
   sharedSays: "点击运行之前，它是暂停的。运行后点一个成员，可以让它崩溃。",
   withoutRule: "去掉这条规则：",
   failed: (why) => `无法显示：${why}。`,
-  badSize: (max) => `成员数必须在 1 到 ${max} 之间`,
   holdsCode: "其中包含代码，请在 Flotilla 中打开，先看代码",
 };

@@ -34,7 +34,7 @@ export async function loadPage(place: Place, session: Session): Promise<LoadedPa
       component: Playground,
       enter: ({ signal }) => {
         session.stageLock.showOwn(signal);
-        if (!isKnown) session.page.reportUnknown(path);
+        if (!isKnown) session.page.reportUnknown();
         else if (path.length > 0) session.panels.showTiming();
       },
     };

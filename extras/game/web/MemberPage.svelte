@@ -6,6 +6,8 @@ import { gradeAnswer } from "../core/question.ts";
 import { ROUND_NAMES, type RoundName } from "../core/rounds.ts";
 import { seatName } from "../core/scene.ts";
 import { hashOf } from "#web/addresses/place.ts";
+import { valuesIn } from "#web/addresses/address_form.ts";
+import { GAME_PARSERS } from "./address_form.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { PlayStrings } from "./en.ts";
 import Icon from "#web/kit/Icon.svelte";
@@ -64,7 +66,7 @@ const summary = $derived.by(() => {
 $effect.pre(() => {
   const { path, query } = router.place;
   const round = ROUND_NAMES.find((name) => name === path[0]) ?? ROUND_NAMES[0]!;
-  untrack(() => play.open(round, readAnswers(query.get("a"))));
+  untrack(() => play.open(round, valuesIn(query, GAME_PARSERS).a ?? readAnswers(null)));
 });
 $effect(() => router.scope.keepQuery(query));
 // The clicked button is gone, so move the focus to the new heading for screen readers.

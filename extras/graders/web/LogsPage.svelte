@@ -1,8 +1,8 @@
 <script module lang="ts">
-import type { AddressForm, Check } from "#web/addresses/address_form.ts";
+import { type AddressForm, type Parser, Refusal, valuesIn } from "#web/addresses/address_form.ts";
 
-const file: Check = (name) =>
-  /^[^/]+$/.test(name) ? null : { kind: "notPrinted", command: "flotilla logs" };
+const file: Parser<string> = (name) =>
+  /^[^/]+$/.test(name) ? name : new Refusal({ kind: "notPrinted", command: "flotilla logs" });
 
 export const addressForm = (): AddressForm => ({ parameters: { file } });
 </script>
@@ -54,8 +54,8 @@ async function fetched(address: string | URL, name: string): Promise<void> {
 }
 $effect(() => {
   router.scope.signal.addEventListener("abort", () => opened.close());
-  const name = router.place.query.get("file");
-  if (name !== null) page.act(fetched(`runs/${encodeURIComponent(name)}`, name));
+  const name = valuesIn(router.place.query, { file }).file;
+  if (name !== undefined) page.act(fetched(`runs/${encodeURIComponent(name)}`, name));
 });
 
 const markOf = ({

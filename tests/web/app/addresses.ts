@@ -8,7 +8,7 @@ export const WORKING = [
   "#/watch/crashes?n=3&rules=etcd&preset=teaching&timeouts=150-300&heartbeat=30&rtt=8&loss=1&seed=4&v=6",
   "#/watch/crashes?without=randomTimeouts&result=1&crash=2",
   "#/run?v=19&b=6&s=7c1f&n=5&p=etcd&r=textbook",
-  "#/run?sites=2+2+1&rtt=10",
+  "#/run?s=1&sites=2+2+1&rtt=10",
   "#/run?s=1&n=3&m=split-vote",
   "#/run?g=oneVotePerTerm",
   "#/run?logs=1+2/1+3/1&exam=12",
@@ -102,4 +102,26 @@ function wrongValuesOf(name: string): string[] {
   // Any word is a host's name, and any short text a token or a folder.
   if (name === "at") return [odd];
   return ["token", "discovery", "domain", "dir", "certs"].includes(name) ? [long] : [odd, long, "-7"];
+}
+
+const SPELLINGS: readonly ((value: string) => string)[] = [
+  (value) => value.replace(/^\d/, "0$&"),
+  (value) => value.replace(/^\d+$/, "$&.0"),
+  (value) => value.replace(/^\d/, "%2B$&"),
+  (value) => value.replace(/^\d+$/, "$&e0"),
+  (value) => value.replace(/^\d+$/, "$&%20"),
+  (value) => value.replace(/^\d/, (digit) => encodeURI(String.fromCharCode(0xff10 + Number(digit)))),
+  (value) => value.replace(/^[a-z]+$/, (word) => word.toUpperCase()),
+];
+
+/** For each parameter, the address with other spellings of the same value. */
+export function respeltFrom(address: string): string[][] {
+  const [path, search = ""] = address.split("?") as [string, string?];
+  const pairs = search.split("&").filter(Boolean).map((pair) => pair.split(/=(.*)/, 2) as [string, string]);
+  return pairs.map(([name, value], at) =>
+    SPELLINGS.map((spell) => spell(value))
+      // A seed of a run is hexadecimal, and the others are text that is kept as it is.
+      .filter((spelt) => spelt !== value && !["s", "token", "at"].includes(name))
+      .map((spelt) => `${path}?${pairs.with(at, [name, spelt]).map((pair) => pair.join("=")).join("&")}`)
+  );
 }

@@ -4,10 +4,17 @@
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
+import { readAddress } from "#core/teaching/timing/experiment_address.ts";
+import { isCrashesPlace } from "#web/addresses/crashes.ts";
 import { hashOf, PAGE_NAMES, parseHash } from "#web/addresses/place.ts";
+import { TUNING_PARSERS } from "#web/addresses/setup.ts";
+import { POSSIBLE_PARSERS } from "#web/pages/possible/address_form.ts";
+import { SETUP_PARSERS } from "#web/pages/setup/address_form.ts";
+import { addressForm as sizingForm } from "#web/pages/sizing/address_form.ts";
 import { ROOT } from "../../support/dom/bundle.ts";
 import { pageWalk } from "../../support/in_process.ts";
-import { BROKEN, brokenFrom, WORKING } from "./addresses.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
+import { BROKEN, brokenFrom, respeltFrom, WORKING } from "./addresses.ts";
 
 const MESSAGES = "main [role=alert], main .warn, [data-notice], [data-link=noClass], [data-no-answer]";
 
@@ -21,6 +28,9 @@ Deno.test("the addresses cover every page, and every parameter that a page reads
   const read = sources.flatMap((path) =>
     readFileSync(`${ROOT}/${path}`, "utf8").match(/(?<=query\.(get|getAll|has)\(")[\w-]+/g) ?? []
   );
+  const sizing = sizingForm(parseHash("#/lab"));
+  const tables = [sizing.parameters!, sizing.unlisted!, SETUP_PARSERS, TUNING_PARSERS, POSSIBLE_PARSERS];
+  read.push(...tables.flatMap(Object.keys));
 
   assert.deepEqual(PAGE_NAMES.filter((name) => !places.some(({ pageName }) => pageName === name)), []);
   assert(read.length > 50, `only ${read.length} readings were found`);
@@ -52,6 +62,33 @@ for (const pageName of PAGE_NAMES) {
     assert.deepEqual(silent, []);
   });
 }
+
+pageWalk("an odd spelling of a value gives the same page, or a message", 1, async ({ page, url }) => {
+  const pageAt = async (address: string) => {
+    const messages = await messagesAt(page, url + address);
+    return { messages: messages.join(), text: await page.locator("main").first().innerText() };
+  };
+  const misread: string[] = [];
+
+  for (const address of WORKING.filter((one) => one.includes("?") && !isCrashesPlace(parseHash(one)))) {
+    const clean = await pageAt(address);
+    for (const odd of respeltFrom(address).flatMap((all) => IS_LONG_FORM ? all : all.slice(0, 1))) {
+      const { messages, text } = await pageAt(odd);
+      if (messages === clean.messages && text !== clean.text) misread.push(odd);
+    }
+  }
+
+  assert.deepEqual(misread, []);
+});
+
+Deno.test("an odd spelling gives the same hundred crashes, or a mistake", () => {
+  const read = (address: string) => readAddress(parseHash(address).query);
+  for (const address of WORKING.filter((one) => isCrashesPlace(parseHash(one)))) {
+    for (const odd of respeltFrom(address).flat()) {
+      if (!("kind" in read(odd))) assert.deepEqual(read(odd), read(address), odd);
+    }
+  }
+});
 
 pageWalk("every address with parameters in the manual and the lessons works", 1, async ({ page, url }) => {
   const texts = globSync(["*.md", "docs/**/*.md", "lessons/**/*.md"], { cwd: ROOT })

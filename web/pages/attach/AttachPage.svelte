@@ -82,6 +82,8 @@ import ConnectForm from "./panels/ConnectForm.svelte";
 import { type Endpoint, hostOf, readEndpoints } from "./connection/endpoints.ts";
 import { LocalControl } from "./local/local_control.svelte.ts";
 import type { Login } from "./connection/login.ts";
+import { ATTACH_PARSERS } from "./address_form.ts";
+import { valuesIn } from "#web/addresses/address_form.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
@@ -89,15 +91,15 @@ const { router } = page;
 setWords(words);
 setAttachment(attachment);
 const text = $derived(words.text);
+const asked = $derived(valuesIn(router.place.query, ATTACH_PARSERS));
 
 /** The form would promise that no request is sent, while one is under way. */
 let isConnecting = $state(false);
 
 // The addresses that `cluster start` and `cluster view` print lead here.
 $effect(() => {
-  const { query } = router.place;
-  const runner = LocalControl.at(query.get("control"));
-  const control = runner ?? LocalControl.at(query.get("view"));
+  const runner = LocalControl.at(asked.control ?? null);
+  const control = runner ?? LocalControl.at(asked.view ?? null);
   if (control === null) return;
   isConnecting = true;
   void untrack(() => attachment.connectLocal(control)).then((answers) => {
@@ -108,8 +110,8 @@ $effect(() => {
 
 function connect(endpoints: readonly Endpoint[], login: Login | null): void {
   // The secret is for the link's first endpoint alone.
-  const secret = router.place.query.get("secret") ?? "";
-  const linked = readEndpoints(router.place.query.get("at") ?? "");
+  const { secret = "", at = "" } = asked;
+  const linked = readEndpoints(at);
   const observer = "kind" in linked || secret === "" ? undefined : linked[0];
   const hasObserver = observer !== undefined && endpoints.includes(observer);
   attachment.connect(endpoints, login, (one) => (one === observer ? `${observer}/${secret}` : undefined));
@@ -131,7 +133,7 @@ const hostOrUrl = (endpoint: Endpoint) => (endpoint.startsWith("https:") ? endpo
       {#if isConnecting}
         <p>{text.words.asking[0]}</p>
       {:else}
-        <ConnectForm at={router.place.query.get("at") ?? ""} onconnect={connect} {text} />
+        <ConnectForm at={asked.at ?? ""} onconnect={connect} {text} />
       {/if}
     </main>
   </div>

@@ -5,6 +5,8 @@ export const badAddressEn = {
   without: "Open the page without it",
   unknownPart: "There is no such page.",
   repeated: "This setting is given twice.",
+  notTimeouts:
+    "Give the heartbeat and the election timeout in milliseconds, such as 100-1000. The timeout must be at least 5 heartbeats, and at most 50000.",
   noNames: "This page takes no settings.",
   unknownName: (names: readonly string[]) => `There is no such setting. This page takes ${names.join(", ")}.`,
   misspelt: (name: string) => `There is no such setting. Did you mean ${name}?`,

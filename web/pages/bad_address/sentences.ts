@@ -21,6 +21,7 @@ export function faultSentence(fault: Fault, page: Page): string {
   switch (fault.kind) {
     case "unknownPart":
     case "repeated":
+    case "notTimeouts":
       return text[fault.kind];
     case "unknownName":
       return unknownNameSentence(fault, text);

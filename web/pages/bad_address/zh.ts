@@ -7,6 +7,8 @@ export const badAddressZh: BadAddressStrings = {
   without: "去掉这一项，打开页面",
   unknownPart: "没有这个页面。",
   repeated: "这项设置出现了两次。",
+  notTimeouts:
+    "请以毫秒为单位给出心跳间隔和选举超时，例如 100-1000。超时至少是心跳间隔的 5 倍，且不超过 50000。",
   noNames: "这个页面不接受任何设置。",
   unknownName: (names) => `没有这项设置。可用的设置有 ${names.join("、")}。`,
   misspelt: (name) => `没有这项设置。是不是想写 ${name}？`,

@@ -4,7 +4,8 @@
 import { momentsEn } from "./en.ts";
 import { momentsZh } from "./zh.ts";
 import { hashOf } from "#web/addresses/place.ts";
-import { examHash } from "../../addresses/exam.ts";
+import { valuesIn } from "#web/addresses/address_form.ts";
+import { examHash, examSeed } from "../../addresses/exam.ts";
 import { type Lane, rootOf } from "#web/watch/model/lane.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "#web/watch/state/session.ts";
@@ -13,8 +14,8 @@ let { lane, query }: { readonly lane: Lane; readonly query: URLSearchParams } = 
 const page = getPage();
 const { player } = getSession();
 /** The seed of the exam. */
-const exam = $derived(query.get("exam"));
-const slug = $derived(query.get("m") ?? exam);
+const exam = $derived(valuesIn(query, { exam: examSeed }).exam ?? null);
+const slug = $derived(query.get("m") ?? exam?.toString() ?? null);
 const text = $derived(page.language === "zh" ? momentsZh : momentsEn);
 let closed = $state<string | null>(null);
 /** The stage may show another run, for example after a file was opened. */

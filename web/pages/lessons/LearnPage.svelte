@@ -9,6 +9,8 @@ import { course } from "virtual:lessons";
 import { learnEn, type LearnStrings } from "./en.ts";
 import { learnZh } from "./zh.ts";
 import { Explain, setExplain } from "../../kit/prose/explain.svelte.ts";
+import { valuesIn } from "#web/addresses/address_form.ts";
+import { LIST_PARSERS } from "./address_form.ts";
 import LearnIndex from "./LearnIndex.svelte";
 import { lessonCode } from "./load.svelte.ts";
 import SizingLessons from "./SizingLessons.svelte";
@@ -45,7 +47,7 @@ $effect(() => {
 
 {#if Subpage}
   <Subpage lessons={course.lessons} name={path[1]} {progress} />
-{:else if !opened && router.place.query.get("part") === "sizing"}
+{:else if !opened && valuesIn(router.place.query, LIST_PARSERS).part === "sizing"}
   <SizingLessons {progress} {text} />
 {:else if !opened || !OpenLesson}
   <LearnIndex {course} {progress} {text} unknown={path.length > 0} />

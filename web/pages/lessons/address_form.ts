@@ -3,21 +3,22 @@
 import { course } from "virtual:lessons";
 import { OWN_CLUSTER } from "#core/teaching/lessons/course/lesson.ts";
 import { FIXED_BRIEFS, PUZZLE_SEEDS } from "#core/teaching/sizing/briefs/draw.ts";
-import { type AddressForm, type Check, inRange, oneOf } from "#web/addresses/address_form.ts";
-import { EXAM_SEED_MAX, EXAM_SLUG } from "#web/addresses/exam.ts";
+import { type AddressForm, inRange, oneOf, refused } from "#web/addresses/address_form.ts";
+import { EXAM_SLUG, examSeed } from "#web/addresses/exam.ts";
 import { lessonNamed } from "#web/addresses/lessons.ts";
 import type { Place } from "#web/addresses/place.ts";
 import { SHEET_SLUG } from "#web/addresses/revise.ts";
 import { YOUR_TURN } from "#web/addresses/your_turn.ts";
 
+export const LIST_PARSERS = { part: oneOf(["sizing"]) };
+export const BRIEF_PARSERS = { brief: inRange(1, FIXED_BRIEFS.length), seed: inRange(1, PUZZLE_SEEDS.max) };
+
 export function addressForm({ path: [name, step], query }: Place): AddressForm {
-  if (name === undefined) return { parameters: { part: oneOf(["sizing"]) } };
-  if (name === EXAM_SLUG) return { partCountMax: 1, parameters: { seed: inRange(1, EXAM_SEED_MAX) } };
+  if (name === undefined) return { parameters: LIST_PARSERS };
+  if (name === EXAM_SLUG) return { partCountMax: 1, parameters: { seed: examSeed } };
   if (name === SHEET_SLUG) return { partCountMax: 1 };
   const takesBrief = step === YOUR_TURN || lessonNamed(course.lessons, name)?.slug === OWN_CLUSTER;
   if (!takesBrief) return { partCountMax: 2 };
-  const brief: Check = query.has("seed")
-    ? () => ({ kind: "conflict", other: "seed" })
-    : inRange(1, FIXED_BRIEFS.length);
-  return { partCountMax: 2, parameters: { brief, seed: inRange(1, PUZZLE_SEEDS.max) } };
+  const conflict = query.has("seed") && { brief: refused({ kind: "conflict", other: "seed" }) };
+  return { partCountMax: 2, parameters: { ...BRIEF_PARSERS, ...conflict } };
 }

@@ -9,6 +9,8 @@ import { onDestroy, untrack } from "svelte";
 import { MEMBERS_MAX, type Picture, pictureText } from "#core/teaching/possible/picture.ts";
 import { POSSIBLE_EN } from "#core/teaching/possible/sentences_en.ts";
 import { POSSIBLE_ZH } from "#core/teaching/possible/sentences_zh.ts";
+import { valuesIn } from "#web/addresses/address_form.ts";
+import { POSSIBLE_PARSERS } from "./address_form.ts";
 import { examHash } from "../../addresses/exam.ts";
 import { hashOf } from "#web/addresses/place.ts";
 import { possibleEn } from "./en.ts";
@@ -33,15 +35,15 @@ const nameOf = (row: number): string => `infra${row + 1}`;
 const drawing = new Drawing();
 onDestroy(() => drawing.close());
 let copied = $state(false);
+const asked = $derived(valuesIn(router.place.query, POSSIBLE_PARSERS));
 /** The seed of the exam that linked here. It stays in the URL for the link back. */
-const exam = $derived(router.place.query.get("exam"));
+const exam = $derived(asked.exam?.toString() ?? null);
 const address = (picture: Picture): string =>
   hashOf("possible", new URLSearchParams({ logs: pictureText(picture) }));
 
-const asked = $derived(router.place.query.get("logs"));
 $effect(() => {
-  const wanted = asked;
-  untrack(() => (wanted === null ? drawing.open(FIGURES[0]!.picture) : drawing.read(wanted)));
+  const { logs } = asked;
+  untrack(() => (logs ? drawing.show(logs) : drawing.open(FIGURES[0]!.picture)));
 });
 // The address always names the picture, so that it can be copied and reloaded.
 $effect(() => {

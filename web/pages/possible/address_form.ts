@@ -1,17 +1,20 @@
 // The parameters of `#/possible`. Logs that cannot be read get the reason that the command gives.
 
-import { readPicture } from "#core/teaching/possible/picture.ts";
+import { type Picture, readPicture } from "#core/teaching/possible/picture.ts";
 import { POSSIBLE_EN } from "#core/teaching/possible/sentences_en.ts";
 import { POSSIBLE_ZH } from "#core/teaching/possible/sentences_zh.ts";
-import { type AddressForm, type Fault, inRange } from "#web/addresses/address_form.ts";
-import { EXAM_SEED_MAX } from "#web/addresses/exam.ts";
+import { type AddressForm, Refusal } from "#web/addresses/address_form.ts";
+import { examSeed } from "#web/addresses/exam.ts";
+
+export const POSSIBLE_PARSERS = { logs: pictureIn, exam: examSeed };
 
 export function addressForm(): AddressForm {
-  return { parameters: { logs: faultInLogs, exam: inRange(1, EXAM_SEED_MAX) } };
+  return { parameters: POSSIBLE_PARSERS };
 }
 
-function faultInLogs(text: string): Fault | null {
+function pictureIn(text: string): Picture | Refusal {
   const read = readPicture(text);
-  if (!("kind" in read)) return null;
-  return { kind: "explained", sentences: { en: POSSIBLE_EN.problem(read), zh: POSSIBLE_ZH.problem(read) } };
+  if (!("kind" in read)) return read;
+  const sentences = { en: POSSIBLE_EN.problem(read), zh: POSSIBLE_ZH.problem(read) };
+  return new Refusal({ kind: "explained", sentences });
 }

@@ -9,7 +9,6 @@ import {
   type Picture,
   pictureOf,
   pictureText,
-  readPicture,
   type Terms,
 } from "#core/teaching/possible/picture.ts";
 import type { ReachabilityVerdict } from "#core/teaching/possible/verdict.ts";
@@ -45,9 +44,8 @@ export class Drawing {
   }
 
   /** Opens the picture of an address, unless it is shown already. */
-  read(text: string): void {
-    const picture = readPicture(text);
-    if (!("kind" in picture) && pictureText(picture) !== pictureText(this.picture)) this.open(picture);
+  show(picture: Picture): void {
+    if (pictureText(picture) !== pictureText(this.picture)) this.open(picture);
   }
 
   choose(row: number, column: number): void {

@@ -12,7 +12,7 @@ export function load(place: Place, { page }: Session) {
   return {
     props: { section },
     enter: () => {
-      if (named !== section) page.reportUnknown(["setup", named]);
+      if (named !== section) page.reportUnknown();
     },
   };
 }

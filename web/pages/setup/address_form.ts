@@ -1,75 +1,91 @@
-// The parameters of `#/setup`. The form itself warns about what its fields hold, such as a URL without a port.
+// Reads `#/setup`. The form itself warns about what its fields hold, such as a URL without a port.
 
+import type { Placement } from "#core/cluster/sites/placement.ts";
 import { parsePlacement } from "#core/cluster/sites/placement_text.ts";
-import { MACHINE_COUNT_MAX } from "#core/etcd/setup/mod.ts";
-import { type AddressForm, type Fault, oneOf } from "#web/addresses/address_form.ts";
+import { withoutControls } from "#core/etcd/setup/controls.ts";
+import { MACHINE_COUNT_MAX, type SetupForm, type SetupMachine } from "#core/etcd/setup/mod.ts";
+import {
+  type AddressForm,
+  allValuesIn,
+  oneOf,
+  Refusal,
+  refused,
+  valuesIn,
+} from "#web/addresses/address_form.ts";
 import type { Place } from "#web/addresses/place.ts";
-import { TUNING_CHECKS, tuningIn } from "#web/addresses/setup.ts";
-import { placementTextIn, statedIn } from "../sizing/link.ts";
-import { setupEn } from "./en.ts";
-import { FIELD_LENGTH_MAX, METHODS } from "./form.ts";
-import { setupZh } from "./zh.ts";
+import { TUNING_PARSERS, tuningIn } from "#web/addresses/setup.ts";
+import { linkIn } from "../sizing/address_form.ts";
+import { FIELD_LENGTH_MAX, FIRST_FORM, machinesAt, METHODS } from "./form.ts";
 
-/** etcd's limit. */
-const ELECTION_MS_MAX = 50_000;
 /** Three fields, which grow a little when the form adds TLS or numbers a machine. */
 const MACHINE_LENGTH_MAX = 4 * FIELD_LENGTH_MAX;
+const ORIGIN_LENGTH_MAX = 8_000;
+
+export const SETUP_PARSERS = {
+  by: oneOf(METHODS),
+  program: oneOf(["etcd", "flotilla"]),
+  token: fieldIn,
+  discovery: fieldIn,
+  domain: fieldIn,
+  dir: fieldIn,
+  certs: fieldIn,
+  m: machineIn,
+  sites: placementIn,
+  production: oneOf(["tls"]),
+  sizing: originIn,
+};
 
 export function addressForm({ query }: Place): AddressForm {
   const machineCount = query.getAll("m").length;
-  return {
-    partCountMax: 1,
-    repeatable: "m",
-    parameters: {
-      by: oneOf(METHODS),
-      program: oneOf(["etcd", "flotilla"]),
-      token: faultInField,
-      discovery: faultInField,
-      domain: faultInField,
-      dir: faultInField,
-      certs: faultInField,
-      m: machineCount > MACHINE_COUNT_MAX
-        ? () => ({ kind: "tooMany", max: MACHINE_COUNT_MAX })
-        : faultInMachine,
-      sites: machineCount > 0 ? () => ({ kind: "conflict", other: "m" }) : faultInSites,
-      production: oneOf(["tls"]),
-      sizing: faultInOrigin,
-      timeouts: () => faultInTimeouts(query),
-      ...TUNING_CHECKS,
-    },
+  const parameters = {
+    ...SETUP_PARSERS,
+    ...TUNING_PARSERS,
+    ...(machineCount > MACHINE_COUNT_MAX && { m: refused({ kind: "tooMany", max: MACHINE_COUNT_MAX }) }),
+    ...(machineCount > 0 && { sites: refused({ kind: "conflict", other: "m" }) }),
   };
+  return { partCountMax: 1, repeatable: "m", parameters };
 }
 
-function faultInField(text: string): Fault | null {
-  return text.length > FIELD_LENGTH_MAX ? { kind: "tooLong", max: FIELD_LENGTH_MAX } : null;
+/** The reverse of `formToQuery`. */
+export function formFromQuery(query: URLSearchParams): SetupForm {
+  const { by, program, token, discovery, domain, dir, certs, sites } = valuesIn(query, SETUP_PARSERS);
+  const machines = allValuesIn(query, "m", machineIn);
+  return withoutControls({
+    program: program ?? "etcd",
+    method: by ?? FIRST_FORM.method,
+    token: token ?? (by ? "" : FIRST_FORM.token),
+    discoveryUrl: discovery ?? "",
+    domain: domain ?? "",
+    dataDir: dir ?? FIRST_FORM.dataDir,
+    certificateDir: certs ?? FIRST_FORM.certificateDir,
+    machines: machines.length > 0 ? machines : machinesAt(sites?.sites ?? []),
+    ...tuningIn(query),
+  });
 }
 
-function faultInMachine(text: string): Fault | null {
-  if (text.split(" ").length < 3) {
-    return { kind: "notLike", example: "infra0+http://10.0.1.10:2380+http://10.0.1.10:2379" };
+function fieldIn(text: string): string | Refusal {
+  return text.length > FIELD_LENGTH_MAX ? new Refusal({ kind: "tooLong", max: FIELD_LENGTH_MAX }) : text;
+}
+
+/** "NAME PEER-URL CLIENT-URL". URLs contain no blanks, but a name may while it is being typed. */
+function machineIn(text: string): SetupMachine | Refusal {
+  const words = text.split(" ");
+  if (words.length < 3) {
+    return new Refusal({ kind: "notLike", example: "infra0+http://10.0.1.10:2380+http://10.0.1.10:2379" });
   }
-  return text.length > MACHINE_LENGTH_MAX ? { kind: "tooLong", max: MACHINE_LENGTH_MAX } : null;
+  if (text.length > MACHINE_LENGTH_MAX) return new Refusal({ kind: "tooLong", max: MACHINE_LENGTH_MAX });
+  const [peerUrl = "", clientUrl = ""] = words.splice(-2);
+  return { name: words.join(" "), peerUrl, clientUrl };
 }
 
-function faultInSites(text: string): Fault | null {
+function placementIn(text: string): Placement | Refusal {
   const parsed = parsePlacement(text);
-  return parsed.ok ? null : { kind: "refused", why: parsed.error };
+  return parsed.ok ? parsed.placement : new Refusal({ kind: "refused", why: parsed.error });
 }
 
 /** The query of the Sizing page that led here. */
-function faultInOrigin(text: string): Fault | null {
-  const query = new URLSearchParams(text);
-  return placementTextIn(query) !== null && statedIn(query).isRead
-    ? null
-    : { kind: "notLike", example: "sites=3" };
-}
-
-/** etcd would refuse to start with any others. */
-function faultInTimeouts(query: URLSearchParams): Fault | null {
-  const { timeouts } = tuningIn(query);
-  const starts = timeouts && 5 * timeouts.heartbeatMs <= timeouts.electionMs &&
-    timeouts.electionMs <= ELECTION_MS_MAX;
-  return starts
-    ? null
-    : { kind: "explained", sentences: { en: setupEn.badTimeouts, zh: setupZh.badTimeouts } };
+function originIn(text: string): string | Refusal {
+  if (text.length > ORIGIN_LENGTH_MAX) return new Refusal({ kind: "tooLong", max: ORIGIN_LENGTH_MAX });
+  const { placementText, isRead } = linkIn(new URLSearchParams(text));
+  return placementText !== null && isRead ? text : new Refusal({ kind: "notLike", example: "sites=3" });
 }

@@ -13,8 +13,6 @@ const count = (number: number) => COUNTS[number] ?? String(number);
 
 export const setupEn = {
   title: "Run a real cluster",
-  badTimeouts:
-    "Give the heartbeat and the election timeout in milliseconds, such as 100-1000. The timeout must be at least 5 heartbeats, and at most 50000.",
   sections: {
     quick: { title: "On this machine", note: "Four commands to get started" },
     machines: { title: "On your own machines", note: "Generate each machine’s files" },

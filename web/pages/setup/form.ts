@@ -2,7 +2,6 @@
 // the results.
 
 import { isPlacement, placementOf, type Site } from "#core/cluster/sites/placement.ts";
-import { parsePlacement } from "#core/cluster/sites/placement_text.ts";
 import {
   MACHINE_COUNT_MAX,
   type SetupForm,
@@ -12,7 +11,6 @@ import {
 } from "#core/etcd/setup/mod.ts";
 import { machineNamesOf } from "#core/teaching/sizing/model/deployment.ts";
 import { tuningIn, tuningQuery } from "../../addresses/setup.ts";
-import { withoutControls } from "#core/etcd/setup/controls.ts";
 
 export type TutorialName = keyof typeof TUTORIALS;
 export const TUTORIAL_NAMES = Object.keys(TUTORIALS) as readonly TutorialName[];
@@ -62,37 +60,12 @@ export function formToQuery(form: SetupForm): URLSearchParams {
   return query;
 }
 
-/** The reverse of `formToQuery`, for a query that address_form.ts accepts. */
-export function formFromQuery(query: URLSearchParams): SetupForm {
-  const text = (name: string, otherwise: string) => query.get(name) ?? otherwise;
-  const machines = query.getAll("m").map(machineIn);
-  return withoutControls({
-    program: query.get("program") === "flotilla" ? "flotilla" : "etcd",
-    method: METHODS.find((method) => method === query.get("by")) ?? FIRST_FORM.method,
-    token: query.has("by") ? text("token", "") : text("token", FIRST_FORM.token),
-    discoveryUrl: text("discovery", ""),
-    domain: text("domain", ""),
-    dataDir: text("dir", FIRST_FORM.dataDir),
-    certificateDir: text("certs", FIRST_FORM.certificateDir),
-    machines: machines.length === 0 ? machinesIn(query.get("sites") ?? "") : machines,
-    ...tuningIn(query),
-  });
-}
-
-/** "NAME PEER-URL CLIENT-URL". URLs contain no blanks, but a name may while it is being typed. */
-function machineIn(line: string): SetupMachine {
-  const words = line.split(" ");
-  const [peerUrl = "", clientUrl = ""] = words.splice(-2);
-  return { name: words.join(" "), peerUrl, clientUrl };
-}
-
 /**
  * Creates a machine for each voter of a placement. With several sites, each site gets a subnet and appears in
  * its machines' names.
  */
-function machinesIn(placementText: string): readonly SetupMachine[] {
-  const parsed = parsePlacement(placementText);
-  const sites = parsed.ok ? parsed.placement.sites.filter(({ voters }) => voters > 0) : [];
+export function machinesAt(placed: readonly Site[]): readonly SetupMachine[] {
+  const sites = placed.filter(({ voters }) => voters > 0);
   if (sites.length <= 1) return resized(FIRST_FORM, sites[0]?.voters ?? FIRST_FORM.machines.length).machines;
   return machineNamesOf(sites).flatMap((names, site) =>
     names.map((name, i) => ({

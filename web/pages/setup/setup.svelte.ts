@@ -11,13 +11,14 @@ import {
   type SetupPlan,
 } from "#core/etcd/setup/mod.ts";
 import { farSitesOf } from "#core/teaching/sizing/model/deployment.ts";
+import { valuesIn } from "../../addresses/address_form.ts";
 import { tuningIn } from "../../addresses/setup.ts";
 import { queryOf } from "../sizing/link.ts";
+import { formFromQuery, SETUP_PARSERS } from "./address_form.ts";
 import {
   encrypted,
   FIELD_LENGTH_MAX,
   FIRST_FORM,
-  formFromQuery,
   formToQuery,
   isEncrypted,
   type TutorialName,
@@ -27,8 +28,6 @@ import {
 import { filesOf, kindsOf, type OutputFile, type OutputKind, underlinedTexts } from "./output.ts";
 import { descriptionOf, machinesBySite } from "./sizing_link.ts";
 import { Spread } from "./spread.ts";
-
-const ORIGIN_LENGTH_MAX = 8_000;
 
 export class Setup {
   /** The form as it was filled in. */
@@ -82,11 +81,11 @@ export class Setup {
 
   /** A visitor who returns from Sizing with the same sites keeps the machines that they have typed. */
   open(query: URLSearchParams): void {
-    const sites = printPlacement(this.description.placement);
-    const isReturn = query.has("sizing") && query.get("sites")?.replaceAll(" ", "+") === sites;
+    const { sites, sizing, m, production } = valuesIn(query, SETUP_PARSERS);
+    const isReturn = sizing && sites && printPlacement(sites) === printPlacement(this.description.placement);
     this.fill(isReturn ? { ...this.typed, ...tuningIn(query) } : formFromQuery(query));
-    if (!isReturn) this.isSchemeChosen = query.has("m") && query.get("production") !== "tls";
-    this.origin = (query.get("sizing") ?? "").slice(0, ORIGIN_LENGTH_MAX);
+    if (!isReturn) this.isSchemeChosen = m !== undefined && production === undefined;
+    this.origin = sizing ?? "";
   }
 
   fill(form: SetupForm): void {

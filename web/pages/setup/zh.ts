@@ -6,8 +6,6 @@ import { FLOTILLA } from "#core/base/command_name.ts";
 
 export const setupZh: SetupStrings = {
   title: "运行真实集群",
-  badTimeouts:
-    "请以毫秒为单位给出心跳间隔和选举超时，例如 100-1000。超时至少是心跳间隔的 5 倍，且不超过 50000。",
   sections: {
     quick: { title: "在本机运行", note: "四条命令即可上手" },
     machines: { title: "在自己的机器上", note: "生成每台机器的文件" },

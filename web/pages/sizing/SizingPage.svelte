@@ -63,7 +63,7 @@ $effect.pre(() => {
     else sizing.ignored = [];
     if (opened === "figures") sizing.change({ showsSizes: true });
     const fold = FOLDS.find((fold) => fold === part) ?? (query.has("vs") ? "survive" : null);
-    if (part && ![...FOLDS, "figures", "planner"].includes(part)) page.reportUnknown(["lab", part]);
+    if (part && ![...FOLDS, "figures", "planner"].includes(part)) page.reportUnknown();
     if (fold) void unfold(fold);
     // A link on this page has led to another sheet.
     else if (main && !sizing.said.showsSizes) void showSheet();

@@ -3,30 +3,23 @@
 import {
   defaultRoundTripMs,
   DISTANCES_MS,
-  placementOf,
-  ROUND_TRIP_MS_MAX,
   type Site,
   SITE_COUNT_MAX,
   siteLetter,
 } from "#core/cluster/sites/placement.ts";
 import {
   distanceIn,
-  parsePlacement,
-  parseSiteNames,
   printPlacement,
-  readRoundTrips,
   statedRoundTripMs,
   type StatedRoundTrips,
 } from "#core/cluster/sites/placement_text.ts";
 import type { Goal } from "#core/teaching/sizing/losses.ts";
 import {
   FIELD_NAMES,
-  type Fields,
   type Stated,
   statedValue,
   withGuesses,
 } from "#core/teaching/sizing/model/description.ts";
-import { parseMs } from "#core/teaching/sizing/model/quantities.ts";
 import {
   ALL_PAIRS,
   ASSUMED,
@@ -36,14 +29,12 @@ import {
   roundTripsMeant,
 } from "#core/teaching/sizing/model/round_trips.ts";
 import { ASSUMED_RELEASE } from "#core/teaching/sizing/model/workload.ts";
-import type { Fault } from "#web/addresses/address_form.ts";
-import { allSitesOf, type Said, siteNamesOf } from "./said.ts";
+import { everySite, type Link, linkIn } from "./address_form.ts";
+import { allSitesOf, type Said } from "./said.ts";
 
 /** What a missing round trip means beside `links=own`. */
 const OWN_LINKS_ROUND_TRIP_MS = 1.5;
 const OTHER_PARAMETERS = ["vs", "rtt", "local", "assumed", "lang", "table"];
-/** For a link that has fields, but no placement. */
-const UNSTATED_SITES = "3";
 const IGNORED_MAX = { count: 8, length: 40 };
 const lettersOf = (pair: readonly number[]) => pair.map(siteLetter).join("-");
 
@@ -87,73 +78,48 @@ export function queryOf(stated: Stated, compared: Said["compared"]): URLSearchPa
   return query;
 }
 
-/**
- * Null if the link names no cluster. `size=5` is five members in one site, and round trips alone are for 3+2.
- */
-export function placementTextIn(query: URLSearchParams): string | null {
-  return query.get("sites") ?? query.get("choose") ?? query.get("size")?.match(/^[1-9]$/)?.[0] ??
-    (query.has("rtt") || query.has("vs") ? "3+2" : null);
-}
-
 /** What a link states. If its placement cannot be read, the sites are those of a link without one. */
 export function statedIn(query: URLSearchParams): { readonly stated: Stated; readonly isRead: boolean } {
-  const text = placementTextIn(query) ?? UNSTATED_SITES;
-  const choosesCounts = query.has("choose") && !query.has("sites");
-  const parsed = choosesCounts ? parseSiteNames(text) : parsePlacement(text);
-  const { sites } = parsed.ok ? parsed.placement : placementOf([Number(UNSTATED_SITES)]);
-  const compared = parsePlacement(query.get("vs") ?? "");
-  const { entered, assumed } = roundTripsIn(query, sites, compared.ok ? compared.placement.sites : []);
+  const link = linkIn(query);
+  const { sites, isRead, values } = link;
+  const { entered, assumed } = roundTripsIn(query, link);
+  const assumesRelease = values.release === ASSUMED_RELEASE && values.assumed?.includes("release");
+  const named = FIELD_NAMES.filter((name) => values[name] && !(name === "release" && assumesRelease));
   const stated = {
     sites,
-    ...(choosesCounts && parsed.ok && { choosesCounts }),
-    roundTrips: roundTripsMeant(text, entered),
-    fields: fieldsIn(query),
+    ...(link.choosesCounts && isRead && { choosesCounts: true }),
+    roundTrips: roundTripsMeant(link.placementText ?? "", entered),
+    fields: Object.fromEntries(named.map((name) => [name, values[name]])),
   };
-  return { stated: withGuesses(stated, assumed), isRead: parsed.ok };
-}
-
-function fieldsIn(query: URLSearchParams): Fields {
-  const assumesRelease = query.get("release") === ASSUMED_RELEASE &&
-    query.get("assumed")?.includes("release");
-  return Object.fromEntries(
-    FIELD_NAMES.filter((name) => query.get(name) && !(name === "release" && assumesRelease)).map((
-      name,
-    ) => [name, query.get(name)]),
-  );
+  return { stated: withGuesses(stated, assumed), isRead };
 }
 
 function roundTripsIn(
   query: URLSearchParams,
-  sites: readonly Site[],
-  compared: readonly Site[],
+  { allSites, values }: Link,
 ): { readonly entered: StatedRoundTrips; readonly assumed: StatedRoundTrips } {
-  const distance = DISTANCES.find((name) => name === query.get("rtt"));
-  if (distance && query.get("assumed")?.includes("rtt") && !query.has("local")) {
+  const { distance, roundTrips } = values.rtt ?? {};
+  if (distance && values.assumed?.includes("rtt") && !query.has("local")) {
     return { entered: ASSUMED[distance], assumed: new Map() };
   }
-  const listed = query.get("rtt") ?? "";
-  // Beside `choose`, a single number is for all pairs, as it is in a terminal.
-  const allMs = query.has("choose") && !query.has("links") ? roundTripIn(listed) : null;
-  const stated = new Map(
-    allMs === null ? listedRoundTrips(listed, allSitesOf(sites, compared)) : [["all", allMs]],
-  );
-  const localMs = roundTripIn(query.get("local") ?? "") ?? statedRoundTripMs(stated, [0, 0]);
+  const stated = new Map(roundTrips);
+  const localMs = values.local ?? statedRoundTripMs(stated, [0, 0]);
   for (let site = 0; site < SITE_COUNT_MAX; site++) stated.delete(`${site}-${site}`);
   if (localMs !== undefined) stated.set("local", localMs);
   const missingAmong = (count: number) =>
     ALL_PAIRS.filter((pair) => pair[1] < count && statedRoundTripMs(stated, pair) === undefined);
-  if (query.get("links") === "own") {
-    for (const pair of missingAmong(siteCountIn(query))) {
+  if (values.links === "own") {
+    for (const pair of missingAmong(siteCountOf(values.zones))) {
       stated.set(pair.join("-"), OWN_LINKS_ROUND_TRIP_MS);
     }
   }
   // A pair that a link leaves out has its default, even where the page would assume another value.
   const assumed = new Map(
-    missingAmong(allSitesOf(sites, compared).length).map((
+    missingAmong(allSites.length).map((
       pair,
     ) => [pair.join("-"), defaultRoundTripMs(...pair)]),
   );
-  for (const pair of ALL_PAIRS.filter((pair) => query.get("assumed")?.includes(lettersOf(pair)))) {
+  for (const pair of ALL_PAIRS.filter((pair) => values.assumed?.includes(lettersOf(pair)))) {
     const key = pair.join("-");
     if (stated.has(key)) assumed.set(key, stated.get(key)!);
     stated.delete(key);
@@ -166,8 +132,9 @@ function roundTripsIn(
  * same link in the words of a description.
  */
 export function withTableSettings(query: URLSearchParams): URLSearchParams {
-  const [links, isShared] = [query.get("links"), /^(rack|zone)$/.test(query.get("shared") ?? "")];
-  const count = Number(query.get(isShared ? "groups" : "zones")?.match(/^[1-9]$/)?.[0] ?? 3);
+  const { links, shared, groups, zones } = linkIn(query).values;
+  const isShared = shared === "rack" || shared === "zone";
+  const count = (isShared ? groups : zones) ?? 3;
   const rtt = links === "own" ? null : DISTANCES.find((name) => name === links) ?? "0.5,local=0.5";
   const sites = count === 1
     ? "3"
@@ -177,8 +144,8 @@ export function withTableSettings(query: URLSearchParams): URLSearchParams {
   const zoneUp = isShared ? query.get("groupUp") ?? "99.9" : "100";
   const isConverted: Readonly<Record<string, boolean>> = {
     links: ["lan", ...DISTANCES].some((name) => name === links),
-    shared: isShared || query.get("shared") === "none",
-    groups: isShared && Number(query.get("groups")) === Math.min(count, SITE_COUNT_MAX),
+    shared: isShared || shared === "none",
+    groups: isShared && groups === Math.min(count, SITE_COUNT_MAX),
     groupUp: isShared,
     zones: !isShared && links !== "own" && count <= SITE_COUNT_MAX,
   };
@@ -187,26 +154,17 @@ export function withTableSettings(query: URLSearchParams): URLSearchParams {
   return new URLSearchParams([...Object.entries({ ...(rtt && { rtt }), sites, zoneUp }), ...rest]);
 }
 
-/** Null if the link's round trips can be read for these sites. */
-export function faultInRoundTrips(query: URLSearchParams, sites: readonly Site[]): Fault | null {
-  const compared = parsePlacement(query.get("vs") ?? "");
-  const allSites = allSitesOf(sites, compared.ok ? compared.placement.sites : []);
-  const text = query.get("rtt") ?? "";
-  if (listedRoundTrips(text, allSites).size > 0) return null;
-  const read = readRoundTrips(text, placementOf(everySite(allSites)));
-  return read.ok ? { kind: "notLike", example: "A-B=2,A-C=30" } : { kind: "refused", why: read.error };
-}
-
 /** The settings of a link that can be read, but have no effect, as "name=value". */
 export function ignoredIn(query: URLSearchParams): string[] {
+  const { placedBy, values } = linkIn(query);
   const isUsed = (name: string, value: string): boolean => {
     switch (name) {
       case "zones":
-        return query.get("links") === "own";
+        return values.links === "own";
       case "sites":
       case "choose":
       case "size":
-        return placementTextIn(query) === value;
+        return name === placedBy;
       case "links":
         return value === "own";
       default:
@@ -231,13 +189,14 @@ export function withPlannerSettings(query: URLSearchParams): URLSearchParams {
     "1/1": "site+member",
     "2/1": "site+member",
   };
-  const survive = GOALS[`${query.get("failures") ?? 1}/${query.get("zone") ?? ""}`];
-  const choose = Array.from({ length: siteCountIn(query) }, (_, site) => siteLetter(site)).join();
+  const { failures = 1, zone = "", zones } = linkIn(query).values;
+  const survive = GOALS[`${failures}/${zone}`];
+  const choose = Array.from({ length: siteCountOf(zones) }, (_, site) => siteLetter(site)).join();
   const RENAMED: Readonly<Record<string, string>> = { target: "availability", within: "latency" };
   const isConverted: Readonly<Record<string, boolean>> = {
     failures: survive !== undefined,
     zone: survive !== undefined,
-    zones: !query.has("links") && Number(query.get("zones")) <= SITE_COUNT_MAX,
+    zones: !query.has("links") && (zones ?? 0) <= SITE_COUNT_MAX,
   };
   const rest = [...query].filter(([name]) => isConverted[name] !== true)
     .map(([name, value]) => [Object.hasOwn(RENAMED, name) ? RENAMED[name]! : name, value]);
@@ -248,27 +207,6 @@ export function withPlannerSettings(query: URLSearchParams): URLSearchParams {
   ]);
 }
 
-function siteCountIn(query: URLSearchParams): number {
-  return Math.min(Number(query.get("zones")?.match(/^\d{1,3}$/)?.[0]) || 3, SITE_COUNT_MAX);
-}
-
-/** One round trip, which may have a decimal comma. "1,500" could be either, so it is rejected. */
-export function roundTripIn(text: string): number | null {
-  const plain = text.normalize("NFKC");
-  const ms = /[1-9],\d{3}/.test(plain) ? null : parseMs(plain.replace(",", "."));
-  return ms !== null && ms <= ROUND_TRIP_MS_MAX ? Math.round(ms * 1e3) / 1e3 : null;
-}
-
-/** "zones", "A-B=5,A-C=40", or the same by position: "5-40". So a single number is for A–B alone. */
-function listedRoundTrips(text: string, sites: readonly Site[]): StatedRoundTrips {
-  if (text.includes("=") || DISTANCES.some((name) => name === text)) {
-    const read = readRoundTrips(text, placementOf(everySite(sites)));
-    return read.ok ? read.stated : new Map();
-  }
-  const times = text.split("-", ALL_PAIRS.length).map(roundTripIn);
-  return new Map(times.includes(null) ? [] : times.map((ms, i) => [ALL_PAIRS[i]!.join("-"), ms!]));
-}
-
-function everySite(sites: readonly Site[], compared: readonly Site[] = []): Partial<Site>[] {
-  return siteNamesOf(sites, compared).map((name) => ({ name, voters: 1 }));
+function siteCountOf(zones = 3): number {
+  return Math.min(zones, SITE_COUNT_MAX);
 }

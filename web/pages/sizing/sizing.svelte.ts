@@ -19,7 +19,8 @@ import {
 } from "#core/teaching/sizing/model/description.ts";
 import { resultOf } from "#core/teaching/sizing/model/result.ts";
 import { Edits } from "#web/kit/edits.svelte.ts";
-import { ignoredIn, placementTextIn, queryOf, statedIn } from "./link.ts";
+import { linkIn } from "./address_form.ts";
+import { ignoredIn, queryOf, statedIn } from "./link.ts";
 import { isRoundTripField, type PlacementField, withoutEdit, withRoundTrip } from "./refusals.ts";
 import { comparedWith, type Said, saidOf, statedOf } from "./said.ts";
 
@@ -71,14 +72,15 @@ export class Sizing {
   });
 
   open(query: URLSearchParams): void {
-    const texts = { sites: placementTextIn(query), vs: query.get("vs") ?? "" };
+    const { placementText, values } = linkIn(query);
+    const texts = { sites: placementText, vs: values.vs ?? "" };
     for (const { field } of this.edits.refusals) this.discard(field);
     const comparedSites = sitesIn(texts.vs);
     const { stated, isRead } = statedIn(query);
     this.said = {
       ...saidOf(stated, comparedSites ?? []),
       compared: comparedSites && { sites: comparedSites, text: texts.vs },
-      showsSizes: texts.sites === null || query.get("table") === "open",
+      showsSizes: texts.sites === null || values.table === "open",
     };
     this.#distanceOfCounts = this.said.distance === "zones" ? "zones" : null;
     this.isComparing = texts.vs !== "";

@@ -1,6 +1,6 @@
 <script module lang="ts">
 // The exam outlives a visit to the run that explains an answer.
-import { Exam, type ExamAnswer, otherSeed, seedIn } from "./exam.svelte.ts";
+import { Exam, type ExamAnswer, otherSeed } from "./exam.svelte.ts";
 let openExam: Exam | null = null;
 </script>
 
@@ -18,6 +18,8 @@ import { optionsOf, sizingWords } from "./exam_words.ts";
 import ExamCaseView from "./ExamCaseView.svelte";
 import ExamItemView from "./ExamItemView.svelte";
 import ExamResult from "./ExamResult.svelte";
+import { valuesIn } from "#web/addresses/address_form.ts";
+import { examSeed } from "#web/addresses/exam.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { announced } from "#web/kit/announced.ts";
 
@@ -29,7 +31,7 @@ const { router } = page;
 const text = $derived(page.language === "zh" ? examZh : examEn);
 
 // The address always names the exam, so that it can be shared.
-const asked = $derived(seedIn(router.place.query));
+const asked = $derived(valuesIn(router.place.query, { seed: examSeed }).seed ?? null);
 $effect(() => {
   const seed = asked;
   untrack(() => {

@@ -132,12 +132,6 @@ export function rightAnswer(item: ExamItem): ExamAnswer {
   return item.kind !== "picture" ? item.answer : item.verdict.kind === "possible" ? "yes" : "no";
 }
 
-/** The seed in an address; null when there is none. */
-export function seedIn(query: URLSearchParams): number | null {
-  const seed = Number(query.get("seed") ?? "");
-  return Number.isInteger(seed) && seed >= 1 && seed <= EXAM_SEED_MAX ? seed : null;
-}
-
 /** A random seed that differs from the current one. */
 export function otherSeed(present: number): number {
   const [word] = crypto.getRandomValues(new Uint32Array(1));

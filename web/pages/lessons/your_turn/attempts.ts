@@ -2,9 +2,11 @@
 
 import type { Placement } from "#core/cluster/sites/placement.ts";
 import { type Brief, describeDesign, type Design } from "#core/teaching/sizing/briefs/brief.ts";
-import { drawBrief, FIXED_BRIEFS, PUZZLE_SEEDS } from "#core/teaching/sizing/briefs/draw.ts";
+import { drawBrief, FIXED_BRIEFS } from "#core/teaching/sizing/briefs/draw.ts";
 import { type Attempt, holds, isAllowed, survives } from "#core/teaching/sizing/briefs/judge.ts";
+import { valuesIn } from "#web/addresses/address_form.ts";
 import { type BriefId, YOUR_TURN } from "#web/addresses/your_turn.ts";
+import { BRIEF_PARSERS } from "../address_form.ts";
 import type { Answers, CourseProgress } from "../progress.svelte.ts";
 
 export const FIXED_IDS = FIXED_BRIEFS.map((_, at): BriefId => ["brief", at + 1]);
@@ -14,9 +16,8 @@ export const briefOf = ([kind, number]: BriefId): Brief =>
 
 /** The brief that an address names, if any. */
 export function briefIn(query: URLSearchParams): BriefId | undefined {
-  const seed = Number(query.get("seed") ?? "");
-  const isSeed = Number.isInteger(seed) && seed >= 1 && seed <= PUZZLE_SEEDS.max;
-  return isSeed ? ["seed", seed] : FIXED_IDS[Number(query.get("brief")) - 1];
+  const { seed, brief = 0 } = valuesIn(query, BRIEF_PARSERS);
+  return seed ? ["seed", seed] : FIXED_IDS[brief - 1];
 }
 
 const slugOf = (id: BriefId) => [YOUR_TURN, ...id].join("/");

@@ -3,7 +3,7 @@
 import { ROUND_TRIP_MS_MAX, sitePairs } from "#core/cluster/sites/placement.ts";
 import { withSites } from "#core/teaching/sizing/model/description.ts";
 import type { SizingStrings } from "../en.ts";
-import { roundTripIn } from "../link.ts";
+import { roundTripIn } from "../address_form.ts";
 import { roundTripField } from "../refusals.ts";
 import { allSitesOf, pairKey } from "../said.ts";
 import { getSizing } from "../sizing.svelte.ts";
