@@ -29,11 +29,13 @@ if (Deno.build.os !== "linux" || !has("openssl") || !existsSync(newer("etcdutl")
 } else {
   releaseTests(NAME, ({ release, program }) =>
     withBench(async (bench) => {
-      const form = loopbackForm({ release: release as SetupRelease });
+      const form = loopbackForm({ release: release as SetupRelease, farMachines: ["etcd0"] });
       const site = await TestDeployment.unpack(bench, form, programsBeside(program));
 
       await firstStart(site, planSetup(form).machines.map(({ memberId }) => memberId!));
       await metricsExist(site);
+      await nearSuccessor(site);
+      await jsonClient(site);
       if (!IS_LONG_FORM) return;
       await defragmentation(site);
       await alarms(site);
@@ -92,6 +94,38 @@ async function metricsExist(site: TestDeployment): Promise<void> {
   assert(names.length > 12);
   assert.deepEqual(names.filter((name) => !new RegExp(`^${name}[ {]`, "m").test(metrics)), []);
   assert.match(metrics, /^etcd_server_quota_backend_bytes 4.294967296e\+09$/m);
+}
+
+/** The far member is the first in the script's list. */
+async function nearSuccessor({ machines: [far, near, other] }: TestDeployment): Promise<void> {
+  const statusOf = async (machine: Machine) =>
+    (await succeeded(machine.run(`ENDPOINTS=${machine.clientUrl} etcd-ctl endpoint status`))).split(", ");
+  await succeeded(far.ctl(`move-leader ${(await statusOf(near))[1]}`));
+
+  const output = await succeeded(far.run("etcd-defrag --all", { PAUSE_SECONDS: "0" }));
+
+  assert.match(output, new RegExp(`Leadership transferred from \\w+ to ${(await statusOf(other))[1]}\n`));
+}
+
+async function jsonClient(site: TestDeployment): Promise<void> {
+  const machine = site.machines[0]!;
+  const post = (path: string, rest: string) =>
+    site.run(
+      `cd clients; curl -sS --http1.1 --noproxy '*' --cacert ca.crt --cert json-client.crt --key json-client.key \\
+      ${machine.clientUrl}/v3/${path} ${rest}`,
+    );
+  const put = `-d '{"key":"YQ==","value":"Yg=="}'`;
+  await succeeded(machine.ctl("user add root:secret"));
+  await succeeded(machine.ctl("auth enable"));
+
+  const login = await succeeded(post("auth/authenticate", `-d '{"name":"root","password":"secret"}'`));
+
+  assert.match(login, /"token"/);
+  const { token } = JSON.parse(login);
+  assert.match(await succeeded(post("kv/put", `-H 'Authorization: ${token}' ${put}`)), /"revision"/);
+  assert.match(await succeeded(post("kv/put", put)), /user name is empty/);
+  await succeeded(machine.ctl("auth disable"));
+  await succeeded(machine.ctl("user delete root"));
 }
 
 async function defragmentation({ machines }: TestDeployment): Promise<void> {

@@ -33,6 +33,8 @@ for (const program of ["etcd", "flotilla"] as const) {
           bench.run("sh", ["-c", `cd ${bench.root}\n${text}`], { ETCDCTL_API: "3" });
         const made = await shell(plan.certificates!).ended;
         assert.equal(made.code, 0, made.output);
+        const strict = await shell("cd tls; openssl verify -x509_strict -CAfile ca.crt ./*.crt").ended;
+        assert.equal(strict.code, 0, strict.output);
 
         const members = plan.machines.map(({ command }) =>
           shell(`exec ${command.replace("flotilla member", shellWord(FLOTILLA))}`)

@@ -37,8 +37,11 @@ toolTest(
     withBench(async ({ root }) => {
       Deno.mkdirSync(`${root}/bin`);
       for (const name of ["etcd", "etcdctl", "kube-apiserver", "openssl"]) {
-        Deno.writeTextFileSync(`${root}/bin/${name}`, `#!/bin/sh\nprintf '%s\\0' "$@"`, { mode: 0o755 });
+        // The script keeps OpenSSL's output in variables, which cannot hold a NUL.
+        const end = name === "openssl" ? "\\n" : "\\0";
+        Deno.writeTextFileSync(`${root}/bin/${name}`, `#!/bin/sh\nprintf '%s${end}' "$@"`, { mode: 0o755 });
       }
+      for (const name of ["mv", "rm"]) Deno.symlinkSync("/bin/true", `${root}/bin/${name}`);
       for (const [at, { plan }] of plans(60).entries()) {
         const shell = (text: string) => run(at % 2 === 0 ? "dash" : "bash", ["-c", text], root);
         const expected = [`${argumentsOf(plan.machines[0]).join("\0")}\0`, ""];

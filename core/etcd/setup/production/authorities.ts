@@ -1,6 +1,6 @@
 // Generates certificates.sh, which issues and renews certificates on the machine that holds the two CA keys.
 
-import type { Endpoint } from "../../flags/urls.ts";
+import { ISSUING_FUNCTIONS, JSON_CLIENT_SUBJECT, subjectAltNames } from "../issuing.ts";
 import type { Draft } from "./draft.ts";
 import type { Deployment } from "./deployment.ts";
 
@@ -19,35 +19,7 @@ mkdir -p authority clients
 # lasts FILE DAYS
 lasts() { [ -f "$1" ] && openssl x509 -in "$1" -noout -checkend $(($2 * 86400)) >/dev/null; }
 
-# sign PATH CN DAYS EXTENSIONS SIGNER...
-# An existing key is reused, so a renewal replaces only one file and etcd never loads a mismatched pair.
-sign() {
-  path=$1 subject=$2 lifetime=$3
-  printf '%s\\n' "$4" subjectKeyIdentifier=hash authorityKeyIdentifier=keyid >authority/extensions
-  shift 4
-  [ -f "$path.key" ] || openssl ecparam -name prime256v1 -genkey -noout -out "$path.key"
-  openssl req -new -key "$path.key" -subj "/CN=$subject" -out authority/request
-  said=$(openssl x509 -req -in authority/request -sha256 -days "$lifetime" -extfile authority/extensions \\
-    -set_serial "0x$(openssl rand -hex 16)" -out authority/signed "$@" 2>&1) || { echo "$said" >&2; exit 1; }
-  mv authority/signed "$path.crt"
-  rm authority/request authority/extensions
-}
-
-# authority NAME
-authority() {
-  [ -f "authority/$1.crt" ] || sign "authority/$1" "etcd-$1" 3650 "basicConstraints=critical,CA:TRUE,pathlen:0
-keyUsage=critical,keyCertSign,cRLSign" -signkey "authority/$1.key"
-  lasts "authority/$1.crt" 365 || echo "authority/$1.crt expires within a year, and so does everything it signed." >&2
-}
-
-# issue PATH CN DAYS AUTHORITY USAGE [NAMES]
-issue() {
-  sign "$1" "$2" "$3" "basicConstraints=critical,CA:FALSE
-keyUsage=critical,digitalSignature
-extendedKeyUsage=$5
-\${6:+subjectAltName=$6}" -CA "authority/$4.crt" -CAkey "authority/$4.key"
-}
-`;
+${ISSUING_FUNCTIONS}`;
 
 function machineFunction({ form }: Deployment): string {
   return `# Succeeds if any machine's certificate expires within two weeks of the date DAYS from now.
@@ -73,10 +45,10 @@ machine() {
   days=365
   while [ $days -gt 90 ] && taken $days; do days=$((days - 15)); done
   # etcd's JSON gateway connects to its own member as a client, using the server certificate.
-  issue "$tls/server" "$1" $days ca serverAuth,clientAuth "$2"
-  issue "$tls/peer" "$1" $days peer-ca serverAuth,clientAuth "$3"
+  issue "$tls/server" "/CN=$1" $days authority/ca serverAuth,clientAuth "$2"
+  issue "$tls/peer" "/CN=$1" $days authority/peer-ca serverAuth,clientAuth "$3"
   # After "auth enable", the CN is the user. Snapshots and defragmentation need root.
-  issue "$tls/admin" root $days ca clientAuth
+  issue "$tls/admin" /CN=root $days authority/ca clientAuth
   echo "$2 $3" >"authority/$1.names"
   echo "$1: new certificates, valid for $days days"
 }
@@ -85,21 +57,24 @@ machine() {
 
 function calls({ machines }: Deployment): string {
   const each = machines.map(({ name, peer, client }) =>
-    `machine ${name} ${namesOf(client)} ${namesOf(peer)}`
+    `machine ${name} ${subjectAltNames([client.host])} ${subjectAltNames([peer.host])}`
   );
-  return `authority ca
-authority peer-ca
+  return `# client NAME SUBJECT
+client() {
+  if lasts "clients/$1.crt" ${RENEWAL_DAYS}; then return 0; fi
+  issue "clients/$1" "$2" 365 authority/ca clientAuth
+  echo "clients/$1.crt is new. Deploy it to your applications yourself."
+}
+
+for ca in ca peer-ca; do
+  authority authority/$ca /CN=etcd-$ca
+  lasts authority/$ca.crt 365 || echo "authority/$ca.crt expires within a year, and so does everything it signed." >&2
+done
 ${each.join("\n")}
 
 cp authority/ca.crt clients
-if ! lasts clients/client.crt ${RENEWAL_DAYS}; then
-  issue clients/client client 365 ca clientAuth
-  echo "clients/client.crt is new. Deploy it to your applications yourself."
-fi
+client client /CN=client
+# After "auth enable", etcd's JSON gateway refuses any certificate that has a CN.
+client json-client ${JSON_CLIENT_SUBJECT}
 `;
-}
-
-function namesOf({ host }: Endpoint): string {
-  const own = /^[\d.]+$|:/.test(host) ? `IP:${host}` : `DNS:${host}`;
-  return [...new Set([own, "DNS:localhost", "IP:127.0.0.1"])].join(",");
 }

@@ -55,6 +55,7 @@ export function guideText(deployment: Deployment, words: ReviewWords): string {
     section(guide.expired, [isEncrypted && [guide.renewNow, "./certificates.sh", "./send.sh NAME"]]),
     ...runbooksOf(deployment, words).map((printed) => runbook(printed, procedureWords(words.language))),
     `## ${guide.changes}\n\n${guide.howToChange}\n\n${guide.howToUpgrade}\n`,
+    form.farMachines?.length ? `${guide.keepNear(form.farMachines.join(", "))}\n` : "",
   ].filter((text) => text !== "").join("\n");
 }
 

@@ -187,10 +187,15 @@ echo "$PWD/$file is saved and verified."
 `;
 }
 
-function defragmentation({ machines }: Deployment): string {
+function defragmentation({ form, machines }: Deployment): string {
   const members = machines.map(({ clientUrl }) => clientUrl).join(" ");
+  const far = machines.filter(({ name }) => form.farMachines?.includes(name)).map(({ clientUrl }) =>
+    clientUrl
+  );
   return `. ${MEMBER_SETTINGS}
 members="${members}"
+# A leader in a far site slows every write, so these members are never handed the lead.
+far="${far.join(" ")}"
 pause=\${PAUSE_SECONDS:-30}
 fail() { echo "$1" >&2; exit 1; }
 at() { url=$1; shift; ENDPOINTS=$url ${SCRIPTS}/etcd-ctl "$@"; }
@@ -255,7 +260,7 @@ for member in $followers $last; do
   all_answer
   if leads "$member"; then
     for other in $members; do
-      [ "$other" != "$member" ] || continue
+      for unfit in $member $far; do [ "$other" != "$unfit" ] || continue 2; done
       id=$(status "$other" member_id)
       at "$member" move-leader "$(printf %x "$id")"
       break

@@ -28,7 +28,7 @@ export const WORDS_EN = {
     ports: ({ peer, client }: { peer: string; client: string }) =>
       `Open port ${peer} between the members, and port ${client} to the members and the applications.`,
     certificates:
-      "Create the certificates. The CA keys in `authority/` give access to the whole cluster, so keep them secret and back them up. Give `clients/` to your applications; that certificate has full access until you add users and run `auth enable`.",
+      "Create the certificates. The CA keys in `authority/` give access to the whole cluster, so keep them secret and back them up. Give your applications `clients/ca.crt` and one pair: `json-client` for clients of the JSON gateway, such as Patroni, and `client` for gRPC. Both have full access until you add users and run `auth enable`. From then on, `client` is the user of that name, and JSON clients log in with a password.",
     send: "Install the files.",
     start: (quorum: number) =>
       "On each machine, allow one start with an empty data directory, then start etcd. The order does not matter: " +
@@ -39,7 +39,7 @@ export const WORDS_EN = {
     firstSnapshot:
       "On each machine, take the first snapshot. Edit `etcd-snapshot` so that it copies snapshots off the machine.",
     cron:
-      "To renew certificates daily from this folder, add this line with `crontab -e`. Watch cron's mail: you must deploy a renewed `clients/client.crt` to the applications yourself.",
+      "To renew certificates daily from this folder, add this line with `crontab -e`. Watch cron's mail: you must deploy renewed certificates in `clients/` to the applications yourself.",
     nodeExporter:
       "On each machine, install node_exporter and link these files into its `--collector.textfile.directory`. The path below is Debian's.",
     monitoring: "Load `monitoring/` into Prometheus and Grafana, and open the scrape ports to Prometheus.",
@@ -59,6 +59,8 @@ export const WORDS_EN = {
     changes: "Making changes",
     howToChange:
       "Edit the file here and deploy it with `send.sh`. Restart one member at a time, the leader last, and continue only when `etcd-ctl endpoint health` passes for all of them. Deleting a file here does not delete it from the machines. To change the members, generate new files and unpack them over this folder. In a running cluster, a membership change also needs `member add` or `member remove`.",
+    keepNear: (names: string) =>
+      `A leader that stops hands over to any member, also to a far one (${names}). So before you restart the leader, run \`etcd-ctl move-leader ID\` with the ID of a near member.`,
     howToUpgrade:
       "Upgrade one minor release at a time, and only from the latest patch of the current one. Read etcd's upgrade guide for that step, and take a snapshot. Generate the files for the next release. Then, one member at a time, install its programs, deploy its files and restart it. Go on only when it has caught up, so that `etcd-ctl endpoint health` passes for all members.",
   },

@@ -28,7 +28,7 @@ export const WORDS_ZH: ReviewWords = {
       } 放到 \`/usr/local/bin\`，使用最新的补丁版本。挂载数据盘，并保持时钟同步。`,
     ports: ({ peer, client }) => `在成员之间开放端口 ${peer}；对成员和应用开放端口 ${client}。`,
     certificates:
-      "签发证书。此后 `authority/` 里的私钥可以控制整个集群：请保密，并留一份备份。`clients/` 交给应用；在添加用户并执行 `auth enable` 之前，这张证书可以读写全部数据。",
+      "签发证书。此后 `authority/` 里的私钥可以控制整个集群：请保密，并留一份备份。把 `clients/ca.crt` 和一对证书、私钥交给应用：Patroni 等 JSON 网关的客户端用 `json-client`，gRPC 客户端用 `client`。在添加用户并执行 `auth enable` 之前，两者都可以读写全部数据；之后，`client` 对应同名用户，JSON 客户端则用密码登录。",
     send: "安装文件。",
     start: (quorum) =>
       `在每台机器上，允许一次没有数据的启动，然后启动。先后顺序不限：有 ${quorum} 个成员运行之前，状态都是“activating”。`,
@@ -37,7 +37,7 @@ export const WORDS_ZH: ReviewWords = {
     timers: "在每台机器上启动定时器。",
     firstSnapshot: "在每台机器上保存第一份快照。把复制到别处的命令加进 `etcd-snapshot`。",
     cron:
-      "用 `crontab -e` 加入下面这行，每天从本目录续期。请留意它的邮件：续期后的 `clients/client.crt` 要由你交给应用。",
+      "用 `crontab -e` 加入下面这行，每天从本目录续期。请留意它的邮件：`clients/` 里续期后的证书要由你交给应用。",
     nodeExporter:
       "在每台机器上安装 node_exporter，把这些文件链接到它的 `--collector.textfile.directory`（下面是 Debian 的目录）。",
     monitoring: "把 `monitoring/` 里的文件交给 Prometheus 和 Grafana，并对 Prometheus 开放其中的端口。",
@@ -55,6 +55,8 @@ export const WORDS_ZH: ReviewWords = {
     changes: "变更",
     howToChange:
       "在这里修改文件，再传过去。一次重启一个成员，领导者最后；`etcd-ctl endpoint health` 全部通过后再继续。在这里删掉的文件仍留在机器上，需要到机器上删除。更换成员时，把新文件解压到本目录覆盖。运行中的集群增减成员，还需要 `member add` 或 `member remove`。",
+    keepNear: (names) =>
+      `领导者停止时会把领导权交给任意一个成员，包括远端的（${names}）。所以重启领导者之前，请先用一个近处成员的 ID 运行 \`etcd-ctl move-leader ID\`。`,
     howToUpgrade:
       "升级时一次只能跨一个次版本，而且要先升到当前版本的最新补丁。请先阅读 etcd 对应的升级指南，并保存快照。生成下一个版本的文件，然后逐个成员安装程序、部署文件并重启。等它追上日志、所有成员都通过 `etcd-ctl endpoint health` 后，再处理下一个。",
   },
