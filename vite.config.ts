@@ -6,8 +6,10 @@ import { defineConfig } from "vite";
 import { lessons } from "./web/build/lessons_plugin.ts";
 import { withCompileCache } from "./web/build/compile_cache_plugin.ts";
 import { extras } from "./web/build/extras_plugin.ts";
+import { preloadWatch } from "./web/build/preload_plugin.ts";
 import { serviceWorker } from "./web/build/service_worker_plugin.ts";
 import { plainPages } from "./web/build/static_pages_plugin.ts";
+import { watchChunks } from "./web/build/watch_chunks.ts";
 import { devServer } from "./web/build/dev_server_plugin.ts";
 import { licenses } from "./workers/build/licenses.ts";
 import { ruleCode } from "./web/build/rule_code_plugin.ts";
@@ -33,6 +35,7 @@ export default defineConfig(({ command }) => ({
     ruleCode(),
     plainPages(),
     licenses(),
+    preloadWatch(),
     serviceWorker(),
     devServer(),
   ],
@@ -51,7 +54,7 @@ export default defineConfig(({ command }) => ({
     emptyOutDir: true,
     // The oldest supported browsers. workers/browser/polyfills.ts has the functions that they lack.
     target: ["safari16.4", "firefox115", "chrome109"],
-    // In kB. The largest chunks are the extras' workers, which load on demand. A test limits the first load.
+    // In kB. The largest chunks are the extras' workers, which load on demand. A test limits each entry page.
     chunkSizeWarningLimit: 1_000,
     rolldownOptions: {
       checks,
@@ -60,8 +63,9 @@ export default defineConfig(({ command }) => ({
           groups: [
             // Svelte's runtime stays cached when the site changes.
             { name: "svelte", test: /node_modules[\\/]svelte[\\/]/, tags: ["$initial"] },
-            // The rest of the first screen is one chunk, because twenty small requests add latency.
+            // The rest of what all pages share is one chunk, because twenty small requests add latency.
             { name: "first", tags: ["$initial"] },
+            ...command === "build" ? watchChunks() : [],
             // The code editor is most of the Write Raft page, and changes less often than the rest.
             { name: "editor", test: /node_modules[\\/]@(codemirror|lezer)/ },
           ],

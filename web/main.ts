@@ -5,7 +5,7 @@ import { keepTranslationsCurrent } from "./kit/translated_text.ts";
 import { keepImeKeys } from "./kit/typing.ts";
 import { start } from "./start/start.ts";
 import { isEmbedded } from "./addresses/embed.ts";
-import { openOwnCluster } from "./watch/state/own_cluster/open.ts";
+import { download } from "./base/download.ts";
 import { startAnnouncer } from "./kit/announcer.ts";
 import { guardSecondClicks } from "./kit/second_click.ts";
 import { keepFocus } from "./kit/focus_keeper.ts";
@@ -16,4 +16,9 @@ keepTranslationsCurrent();
 keepFocus();
 startAnnouncer();
 if (isEmbedded) void import("./embed/start_embed.ts").then(({ startEmbed }) => startEmbed());
-else void start(openOwnCluster);
+else {
+  void start(async (onDisksDeleted) => {
+    const { default: openOwnCluster } = await download(() => import("./watch/state/own_cluster/open.ts"));
+    return await openOwnCluster(onDisksDeleted);
+  });
+}

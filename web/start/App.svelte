@@ -5,9 +5,9 @@ import { tick } from "svelte";
 import Boundary from "../kit/Boundary.svelte";
 import NewerVersion from "../offline/NewerVersion.svelte";
 import { SiteCopy } from "../offline/site_copy.svelte.ts";
-import { type Page, setPage } from "../app/page.svelte.ts";
-import { pressKey } from "../watch/layout/keyboard/keyboard.ts";
-import { type Session, setSession } from "../watch/state/session.ts";
+import { setPage } from "../app/page.svelte.ts";
+import { setSessionSlot } from "../watch/state/session_slot.ts";
+import type { SiteSession } from "./site_session.svelte.ts";
 import { focusView, followWithFocus, nameWindow } from "./view_focus.ts";
 import EarlyText from "../kit/EarlyText.svelte";
 import { viewName } from "../addresses/place.ts";
@@ -16,14 +16,14 @@ import LoadFailure from "../kit/LoadFailure.svelte";
 import TopBar from "../shell/TopBar.svelte";
 import { isPaletteKey } from "../kit/keys.ts";
 
-let { page, session }: { readonly page: Page; readonly session: Session } = $props();
+let { site }: { readonly site: SiteSession } = $props();
 // svelte-ignore state_referenced_locally
-setPage(page);
+const page = setPage(site.page);
 // svelte-ignore state_referenced_locally
-setSession(session);
+setSessionSlot(site);
 const copy = new SiteCopy();
 copy.keep();
-const { router } = $derived(page);
+const { router } = page;
 const { shown } = $derived(router);
 /** Text typed before the command palette had loaded. */
 let paletteQuery = $state("");
@@ -43,7 +43,7 @@ $effect(() => {
   firstView ??= view;
   if (view !== firstView) hasNavigated = true;
   // The playground is drawn anew when its cluster has started.
-  void session.display.isVacant;
+  void site.session?.display.isVacant;
   if (hasNavigated) void tick().then(() => followWithFocus(focusedAtDeparture));
 });
 $effect(() => {
@@ -51,18 +51,24 @@ $effect(() => {
   void shown;
   void tick().then(() => nameWindow(title));
 });
+
+/** The palette offers the cluster's actions on every page. */
+async function loadPalette() {
+  const [palette] = await Promise.all([import("../palette/Palette.svelte"), site.load()]);
+  return palette;
+}
 </script>
 
 <svelte:window
   onkeydown={(event) => {
-    session.firstRun.touched();
+    site.touched();
     if (isPaletteKey(event, page)) {
       event.preventDefault();
       page.paletteOpen = !page.paletteOpen;
-    } else if (page.hasStage && !session.display.isVacant && pressKey(event, session)) event.preventDefault();
+    } else if (site.pressKey(event)) event.preventDefault();
   }}
   onhashchange={() => (page.moreOpen = false)}
-  onpointerdown={() => session.firstRun.touched()} />
+  onpointerdown={() => site.touched()} />
 
 <button type="button" class="skip" onclick={focusView}>{page.text.nav.skip}</button>
 {#if page.topBar.variant !== "none"}<TopBar />{/if}
@@ -86,7 +92,7 @@ $effect(() => {
     data-navigating>
   </div>{/if}
 {#if page.paletteOpen}
-  <Lazy load={() => import("../palette/Palette.svelte")} onclose={() => (page.paletteOpen = false)}>
+  <Lazy load={loadPalette} onclose={() => (page.paletteOpen = false)}>
     {#snippet pending()}<EarlyText label={page.text.top.find} bind:text={paletteQuery} />{/snippet}
     {#snippet children(Palette)}<Palette bind:question={paletteQuery} {opener} />{/snippet}
   </Lazy>

@@ -1,15 +1,13 @@
-// Loads the page of an address. Every page but the playground is downloaded when it is first opened.
+// Loads the page of an address. Every page is downloaded when it is first opened.
 
 import { pages as extraPages } from "virtual:extra-pages";
 import { download } from "../base/download.ts";
-import { loadRunLink } from "../pages/run/load.ts";
 import type { LoadedPage, Part } from "../app/router.svelte.ts";
 import { type AddressForm, type Mistake, mistakeIn } from "../addresses/address_form.ts";
 import { isCrashesPlace } from "../addresses/crashes.ts";
 import { hashOf, type OwnPageName, type Place } from "../addresses/place.ts";
 import type { Session } from "../watch/state/session.ts";
-import Playground from "../watch/layout/Playground.svelte";
-import { afterIntro } from "../watch/layout/after_intro.svelte.ts";
+import type { SiteSession } from "./site_session.svelte.ts";
 
 export interface PageModule {
   readonly default: Part["component"];
@@ -17,18 +15,24 @@ export interface PageModule {
   readonly addressForm?: (place: Place) => AddressForm;
   /** Awaits what the page needs for its first render. It changes nothing: side effects go in `enter`. */
   readonly load?: (place: Place, session: Session) => Partial<LoadedPage> | Promise<Partial<LoadedPage>>;
+  /** Takes the place of `load` for an address that needs no session. */
+  readonly loadAlone?: () => Promise<Partial<LoadedPage>>;
 }
 
-export async function loadPage(place: Place, session: Session): Promise<LoadedPage> {
+export async function loadPage(place: Place, site: SiteSession): Promise<LoadedPage> {
   const { pageName, path, query } = place;
   if (isCrashesPlace(place)) {
-    const { default: loadCrashes } = await download(() => import("../pages/timing/load.ts"));
+    const [{ default: loadCrashes }, { session }] = await Promise.all([
+      download(() => import("../pages/timing/load.ts")),
+      site.load(),
+    ]);
     return await loadCrashes(place, session);
   }
   if (pageName === "playground") {
     const isKnown = path.length === 0 || path.join() === "timing";
     const mistake = isKnown ? mistakeIn(place, { partCountMax: 1 }) : null;
     if (mistake !== null) return await badAddress(mistake);
+    const [Playground, { session, afterIntro }] = await Promise.all([loadPlayground(), site.load()]);
     if (!session.firstRun.active && !afterIntro.isSettled) await afterIntro.load();
     return {
       component: Playground,
@@ -40,9 +44,11 @@ export async function loadPage(place: Place, session: Session): Promise<LoadedPa
     };
   }
   if (pageName === "run") {
-    const [{ default: addressForm }, enter] = await Promise.all([
+    const { session, afterIntro, loadRunLink } = await site.load();
+    const [{ default: addressForm }, enter, Playground] = await Promise.all([
       download(() => import("../pages/run/address_form.ts")),
       loadRunLink(query, session),
+      loadPlayground(),
       afterIntro.load(),
     ]);
     const mistake = mistakeIn(place, addressForm(place));
@@ -53,10 +59,27 @@ export async function loadPage(place: Place, session: Session): Promise<LoadedPa
       enter: (scope) => session.stageLock.resumeLink(scope.signal, address) || enter(scope),
     };
   }
-  const module = await download(extraPages[pageName] ?? PAGES[pageName as keyof typeof PAGES]);
+  const [module, loaded] = await Promise.all([
+    download(extraPages[pageName] ?? PAGES[pageName as keyof typeof PAGES]),
+    needsSession(place) ? site.load() : null,
+  ]);
   const mistake = mistakeIn(place, module.addressForm?.(place) ?? {});
   if (mistake !== null) return await badAddress(mistake);
-  return { component: module.default, ...await module.load?.(place, session) };
+  return {
+    component: module.default,
+    ...await (loaded ? module.load?.(place, loaded.session) : module.loadAlone?.()),
+  };
+}
+
+export async function loadPlayground(): Promise<Part["component"]> {
+  return (await download(() => import("../watch/layout/Playground.svelte"))).default;
+}
+
+/** Sizing and the lists neither show a cluster nor hand one over. */
+function needsSession({ pageName, path }: Place): boolean {
+  return pageName === "learn"
+    ? path.length > 0
+    : !["lab", "gallery", "moments", "possible"].includes(pageName);
 }
 
 async function badAddress(mistake: Mistake): Promise<LoadedPage> {

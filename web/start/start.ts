@@ -6,14 +6,13 @@ import { mount } from "svelte";
 import { isCrashesPlace } from "../addresses/crashes.ts";
 import { languageIn, parameterIn } from "../addresses/place.ts";
 import App from "./App.svelte";
-import { installConsole } from "../watch/layout/console/console.ts";
 import { Page } from "../app/page.svelte.ts";
-import { createSession, type SessionOptions } from "../watch/state/session.ts";
-import { Settings, storedSetting } from "../app/settings.svelte.ts";
+import type { SessionOptions } from "../watch/state/session.ts";
+import { Settings } from "../app/settings.svelte.ts";
 import { inNextTask } from "../base/next_task.ts";
 import "../kit/style/kit.css";
-import { loadPage } from "./pages.ts";
-import { afterIntro } from "../watch/layout/after_intro.svelte.ts";
+import { loadPage, loadPlayground } from "./pages.ts";
+import { SiteSession } from "./site_session.svelte.ts";
 
 /** After this, the page is drawn without its cluster, so that the other pages can be reached. */
 const SPLASH_MS_MAX = 2_000;
@@ -25,22 +24,25 @@ export async function start(open: SessionOptions["open"]): Promise<void> {
   if (parameterIn(address, "lang") && languageIn(address) === null) {
     page.inform(() => page.text.nav.unknownLanguage);
   }
-  const session = createSession(page, { open, isFirstVisit: storedSetting("seen") === null });
+  const site = new SiteSession(page, open);
   const { place } = page.router;
   const showsOwn = place.pageName === "playground" && !isCrashesPlace(place);
-  // The playground shows the reason if its cluster does not start.
-  const own = showsOwn ? session.ownCluster.start().catch(() => {}) : null;
-  const canWait = own === null ? place.pageName !== "run" : session.firstRun.active;
-  const parts = canWait ? null : afterIntro.load();
-  const patience = new Promise((resolve) => setTimeout(resolve, SPLASH_MS_MAX));
-  await Promise.all([Promise.race([Promise.all([own, parts]), patience]), page.settings.ready]);
-  void page.router.start((place) => loadPage(place, session));
-  // Scripts take the console's presence to mean that the cluster is there.
-  if (own === null) installConsole(session);
-  else void own.then(() => installConsole(session));
+  // The router meets the same failure, and shows it.
+  if (showsOwn || place.pageName === "run") await prepareWatch(site, showsOwn).catch(() => {});
+  await page.settings.ready;
+  void page.router.start((place) => loadPage(place, site));
   // Split into two tasks, so that a slow phone can handle touch input between them.
   await new Promise<void>(inNextTask);
   const target = document.getElementById("app")!;
   target.replaceChildren();
-  mount(App, { target, props: { page, session } });
+  mount(App, { target, props: { site } });
+}
+
+/** The splash screen stays until Watch can be drawn whole. */
+async function prepareWatch(site: SiteSession, startsOwn: boolean): Promise<void> {
+  const [{ session, afterIntro }] = await Promise.all([site.load({ startsOwn }), loadPlayground()]);
+  const own = startsOwn ? session.ownCluster.start() : null;
+  const parts = startsOwn && session.firstRun.active ? null : afterIntro.load();
+  const patience = new Promise((resolve) => setTimeout(resolve, SPLASH_MS_MAX));
+  await Promise.race([Promise.allSettled([own, parts]), patience]);
 }

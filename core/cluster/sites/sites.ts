@@ -97,6 +97,15 @@ export function roundTripMs({ roundTrips }: SiteLayout, a: string, b: string): n
   return roundTrips.find((trip) => joins(trip, a, b))?.ms ?? FAR_ROUND_TRIP_MS;
 }
 
+/** Null for a single site. */
+export function longestRoundTripMs(layout: SiteLayout = ONE_SITE): number | null {
+  const { sites } = layout;
+  const tripsMs = sitePairs(sites.length).map(([a, b]) =>
+    roundTripMs(layout, sites[a]!.name, sites[b]!.name)
+  );
+  return tripsMs.length === 0 ? null : Math.max(...tripsMs);
+}
+
 /**
  * How long a message between two members takes, in whole milliseconds: half the round trip, and nothing
  * inside a site.

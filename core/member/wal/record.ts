@@ -26,9 +26,10 @@ import { crc32c, crc32cOfPart } from "../../base/crc32c.ts";
 import type { LogIndex, Term } from "../../base/ids.ts";
 import { readUint32, readUint56, writeUint32, writeUint56 } from "../../base/little_endian.ts";
 import { SharedBuffer } from "../../base/shared_buffer.ts";
-import { BODY_BYTES_MAX } from "./body_limit.ts";
 
 export const RECORD_HEADER_BYTES = 32;
+/** The largest body. A header with a larger length is invalid. */
+export const BODY_BYTES_MAX = 64 * 1024 * 1024;
 /** Write numbers count modulo this. */
 export const WRITE_NUMBER_COUNT = 128;
 

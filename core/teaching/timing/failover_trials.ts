@@ -8,7 +8,7 @@ import type { SimAction, TimedAction } from "../../cluster/actions/actions.ts";
 import type { SimObserver } from "../../cluster/sim/sim_observer.ts";
 import type { SimSettings } from "../../cluster/sim/sim_settings.ts";
 import { Simulator } from "../../cluster/sim/simulator.ts";
-import { longestRoundTripMs } from "./site_distance.ts";
+import { longestRoundTripMs } from "../../cluster/sites/sites.ts";
 import { type ClusterTiming, clusterTimingOf } from "../../cluster/timing.ts";
 
 export interface TrialSetup {

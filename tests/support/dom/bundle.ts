@@ -27,7 +27,7 @@ const NOT_OF_THE_PAGE = /^workers\/(deno|tools)\/|\/tests\//;
 const SETTINGS = ["package.json", "package-lock.json", "vite.config.ts", "tests/support/dom/bundle.ts"];
 export const PAGE_SOURCES: readonly string[] = [...FOLDERS, ...SETTINGS];
 /** They write files beside the page. */
-const UNUSED_PLUGINS = ["plain-pages", "licenses", "service-worker", "dev-server"];
+const UNUSED_PLUGINS = ["plain-pages", "licenses", "preload-watch", "service-worker", "dev-server"];
 const ENTRIES = "virtual:entries";
 const WORKER_URL = /new Worker\(\s*new URL\("([^"]+)", import\.meta\.url\)/g;
 

@@ -66,6 +66,10 @@ for (const pageName of PAGE_NAMES) {
 pageWalk("an odd spelling of a value gives the same page, or a message", 1, async ({ page, url }) => {
   const pageAt = async (address: string) => {
     const messages = await messagesAt(page, url + address);
+    // The drawing of sites is downloaded when it is first needed.
+    if (address.includes("run?s=1&sites") && messages.length === 0) {
+      await page.locator("[data-member]").first().waitFor();
+    }
     return { messages: messages.join(), text: await page.locator("main").first().innerText() };
   };
   const misread: string[] = [];

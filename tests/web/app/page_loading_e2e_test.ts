@@ -6,6 +6,7 @@ import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { showAllControls } from "../../lessons/page_steps.ts";
 import { browserTest } from "../../support/browser.ts";
 import { expect } from "../../support/shown.ts";
+import { openAnew, scriptNamed } from "./slow_pages.ts";
 import { alertsOf } from "../../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -31,6 +32,37 @@ browserTest(
     await page.locator("[data-lane=A]").click();
     await page.waitForFunction(() => flotilla.run().kind === "live" && flotilla.leader() !== null);
     assert.ok(workers.some((worker) => /member/.test(worker)));
+  },
+);
+
+browserTest(
+  "Sizing and the lists download none of Watch until it is opened",
+  "blank",
+  async ({ page, url }) => {
+    const requested: string[] = [];
+    page.on("request", (request) => requested.push(request.url()));
+
+    for (const pageName of ["gallery", "moments", "possible", "lab"]) {
+      await openAnew(page, url, pageName);
+    }
+
+    assert.deepEqual(requested.filter((file) => /\/(session|watch|host|member_worker)-/.test(file)), []);
+    await page.getByRole("link", { name: "Watch", exact: true }).click();
+    await page.locator("[data-member]").first().waitFor();
+    await page.waitForFunction(() => flotilla.leader() !== null);
+  },
+);
+
+browserTest(
+  "Watch's address requests Watch before the site's script has arrived",
+  "blank",
+  async ({ page, url }) => {
+    const watch = page.waitForRequest(scriptNamed("watch-"));
+    await page.route(scriptNamed("index-"), (route) => watch.then(() => route.continue()));
+
+    await page.goto(`${url}#/?lang=zh`);
+
+    await page.locator("[data-member]").first().waitFor();
   },
 );
 

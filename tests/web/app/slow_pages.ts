@@ -3,9 +3,6 @@
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
-import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
-
-declare const flotilla: FlotillaConsole;
 
 /** An address, and a script that it cannot open without. */
 export const PAGES: Readonly<Record<string, string>> = {
@@ -42,7 +39,7 @@ export function onScreen(page: Page) {
     title: document.title,
     heading: document.querySelector("h1")?.textContent,
     hasTopBar: document.querySelector(".top-bar") !== null,
-    memberCount: flotilla.members().length,
+    memberCount: globalThis.flotilla?.members().length ?? 0,
   }));
 }
 
@@ -72,7 +69,8 @@ export async function turnBack(page: Page, url: string, to: string): Promise<voi
 
   await page.goForward();
   await page.waitForFunction(
-    ({ title, memberCount }) => document.title !== title || flotilla.members().length !== memberCount,
+    ({ title, memberCount }) =>
+      document.title !== title || (globalThis.flotilla?.members().length ?? 0) !== memberCount,
     before,
   );
   await committed(page);

@@ -1,36 +1,55 @@
-// The size of a first visit's download before anything is visible: the page's script and its static imports.
+// The JavaScript that a first visit to each entry page downloads, gzipped, with the workers that it starts.
 
 import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { buildSite } from "../../support/browser.ts";
 
-const INITIAL_GZIP_BYTES_MAX = 185_000;
+const WATCH = ["session", "watch", "host"];
 
-Deno.test("the JavaScript of a first visit is at most 185 kB, gzipped", async () => {
+/** Each limit left a tenth spare when it was set. The scripts are named without their hashes. */
+const ENTRIES = [
+  { name: "Watch's first paint", scripts: WATCH, kilobytesMax: 232 },
+  {
+    name: "Watch",
+    scripts: [...WATCH, "after_intro_parts", "member_worker", "historian_worker"],
+    kilobytesMax: 675,
+  },
+  { name: "Sizing", scripts: ["SizingPage", "sizing_worker"], kilobytesMax: 422 },
+  { name: "the list of lessons", scripts: ["LearnPage"], kilobytesMax: 323 },
+  { name: "a lesson", scripts: ["LearnPage", "OpenLesson", "session"], kilobytesMax: 908 },
+];
+
+Deno.test("each entry page stays within its limit, and all of Watch's first paint is preloaded", async () => {
   const folder = await buildSite("site");
-  try {
-    const page = await Deno.readTextFile(`${folder}/index.html`);
-    const pending = [...page.matchAll(/(?:src|href)="\.\/(assets\/[^"]+\.js)"/g)].map((match) => match[1]!);
-    assert.ok(pending.length > 0, "the page loads a script");
-
-    const bytesByFile = new Map<string, number>();
-    for (let file = pending.pop(); file !== undefined; file = pending.pop()) {
-      if (bytesByFile.has(file)) continue;
-      const code = await Deno.readFile(`${folder}/${file}`);
-      bytesByFile.set(file, gzipSync(code).length);
-      // A module imported by a statement loads with its importer; one imported by `import()` does not.
-      const text = new TextDecoder().decode(code);
-      assert(!text.includes("valibot"), `${file} holds Valibot, which only the readers of files need`);
-      for (const [, name] of text.matchAll(/(?:from|import)\s*["']\.\/([^"']+\.js)["']/g)) {
-        pending.push(`assets/${name}`);
+  await using _ = { [Symbol.asyncDispose]: () => Deno.remove(folder, { recursive: true }) };
+  const codeOf = (file: string) => readFileSync(`${folder}/assets/${file}`, "utf8");
+  const filesNamed = (script: string) => {
+    const isNamed = (file: string) => file.replace(/-[\w-]{8}\.js$/, "") === script;
+    const files = readdirSync(`${folder}/assets`).filter(isNamed);
+    assert(files.length > 0, `no script is named ${script}`);
+    return files;
+  };
+  const filesOf = (scripts: readonly string[]) => {
+    const files = new Set(["index", "preload", ...scripts].flatMap(filesNamed));
+    // A module imported by a statement loads with its importer; one imported by `import()` does not.
+    for (const file of files) {
+      for (const [, name] of codeOf(file).matchAll(/(?:from|import)\s*["']\.\/([^"']+\.js)["']/g)) {
+        files.add(name!);
       }
     }
+    return files;
+  };
 
-    const total = [...bytesByFile.values()].reduce((sum, bytes) => sum + bytes, 0);
-    const list = [...bytesByFile].map(([file, bytes]) => `${file} ${bytes}`).join("\n");
-    assert.ok(total <= INITIAL_GZIP_BYTES_MAX, `${total} bytes:\n${list}`);
-    assert.ok(total > 20_000, `only ${total} bytes were seen: is the reading right?\n${list}`);
-  } finally {
-    await Deno.remove(folder, { recursive: true });
+  const overweight = ENTRIES.flatMap(({ name, scripts, kilobytesMax }) => {
+    const bytes = [...filesOf(scripts)].reduce((sum, file) => sum + gzipSync(codeOf(file)).length, 0);
+    return bytes > 1000 * kilobytesMax ? [`${name} takes ${bytes} bytes, over its ${kilobytesMax} kB`] : [];
+  });
+
+  assert.deepEqual(overweight, []);
+  const preload = codeOf(filesNamed("preload")[0]!);
+  for (const file of filesOf(WATCH)) {
+    assert(!codeOf(file).includes("valibot"), `${file} holds Valibot, which only the readers of files need`);
+    assert(filesOf([]).has(file) || preload.includes(file), `${file} is not preloaded`);
   }
 });

@@ -1,6 +1,6 @@
 <script module lang="ts">
 export { addressForm } from "./address_form.ts";
-export { load } from "./load.svelte.ts";
+export { load, loadAlone } from "./load.svelte.ts";
 </script>
 
 <script lang="ts">

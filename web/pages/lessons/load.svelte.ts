@@ -26,13 +26,18 @@ const SUBPAGES = new Map<string, () => Promise<{ readonly default: Part["compone
   [EXPLAIN_SLUG, () => import("./revise/ExplainPage.svelte")],
 ]);
 
+/** The list of lessons. */
+export async function loadAlone(): Promise<Partial<LoadedPage>> {
+  await progress.ready;
+  return { props: { progress } };
+}
+
 export async function load(
   { path: [name, step] }: Place,
   session: Session,
 ): Promise<Partial<LoadedPage>> {
-  await progress.ready;
   // Without a lesson or a subpage, the page says that the address is unknown, and lists the lessons.
-  const list = { props: { progress } };
+  const list = await loadAlone();
   if (name === EXPLAIN_SLUG && step !== undefined && !Object.hasOwn(POINT_RUNS, step)) return list;
   const lesson = name === undefined ? null : lessonNamed(course.lessons, name);
   const isYourTurn = step === YOUR_TURN && lesson?.sizes.length;

@@ -1,7 +1,6 @@
 // Downloads the rest of the playground while the intro is on screen, so that the first paint need not wait.
 
 import { download } from "#web/base/download.ts";
-import { wordTools } from "../parts/stage/word_tools.svelte.ts";
 
 class AfterIntro {
   /** Empty until the download has finished. Svelte draws nothing for a missing component. */
@@ -11,8 +10,7 @@ class AfterIntro {
 
   readonly load = async (): Promise<void> => {
     try {
-      const [parts] = await Promise.all([download(() => import("./after_intro_parts.ts")), wordTools.load()]);
-      this.parts = parts.default;
+      this.parts = (await download(() => import("./after_intro_parts.ts"))).default;
       this.error = null;
     } catch (error) {
       this.error = error;

@@ -1,7 +1,7 @@
 // Creates the owners of Watch's state, and connects them. Each is read-only from outside: only its own methods
 // change it. The stage begins vacant, until a page acquires it or starts the visitor's own cluster.
 
-import { createContext } from "svelte";
+import { assert } from "#core/base/assert.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
 import type { Page } from "#web/app/page.svelte.ts";
 import { Clients } from "./clients/clients.svelte.ts";
@@ -21,6 +21,7 @@ import { RunMonitor } from "./player/run_monitor.svelte.ts";
 import { Questions } from "./questions/questions.svelte.ts";
 import { NoCluster } from "./runs/shown_cluster.ts";
 import { Selection } from "./selection.svelte.ts";
+import { getSessionSlot, setSessionSlot } from "./session_slot.ts";
 import { LastRun } from "./sharing/last_run.svelte.ts";
 import { Sharing } from "./sharing/sharing.svelte.ts";
 import { StageLock } from "./stage_lock.svelte.ts";
@@ -37,7 +38,16 @@ export interface SessionOptions {
   readonly isFirstVisit?: boolean;
 }
 
-export const [getSession, setSession] = createContext<Session>();
+export function getSession(): Session {
+  const { session } = getSessionSlot();
+  assert(session !== null, "this page was loaded without a session: see `needsSession`");
+  return session as Session;
+}
+
+export function setSession(session: Session): Session {
+  setSessionSlot({ session });
+  return session;
+}
 
 export function createSession(page: Page, options: SessionOptions): Session {
   const session = { page, ...createOwners(page, options) };

@@ -1,9 +1,9 @@
 // Tests the binary layout of WAL records.
 
 import assert from "node:assert/strict";
-import { BODY_BYTES_MAX } from "#core/member/wal/body_limit.ts";
 import { toHex } from "#core/base/bytes.ts";
 import {
+  BODY_BYTES_MAX,
   decodeBody,
   decodeHeader,
   encodeWrite,

@@ -2,12 +2,12 @@
 // refused.
 
 import assert from "node:assert/strict";
-import { BODY_BYTES_MAX } from "#core/member/wal/body_limit.ts";
 import { concatBytes } from "#core/base/bytes.ts";
 import { crc32c } from "#core/base/crc32c.ts";
 import { EMPTY_CONFIG } from "#core/member/raft/mod.ts";
 import { logIdentity } from "#core/member/wal/log_identity.ts";
 import {
+  BODY_BYTES_MAX,
   decodeHeader,
   encodeWrite,
   listRecords,

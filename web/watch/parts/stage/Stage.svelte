@@ -25,9 +25,16 @@ import Message from "./Message.svelte";
 import QuorumArea from "#web/kit/QuorumArea.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import HatchPattern from "#web/kit/HatchPattern.svelte";
-import LoadFailure from "#web/kit/LoadFailure.svelte";
 import { belongsTo } from "./step_messages.ts";
-import { wordTools } from "./word_tools.svelte.ts";
+import { ownRequests } from "./client_boxes.ts";
+import ClientBox from "./ClientBox.svelte";
+import KnifeHint from "./KnifeHint.svelte";
+import { shownClients } from "./shown_clients.ts";
+import { stageFacts } from "./stage_facts.ts";
+import StageStroke from "./StageStroke.svelte";
+import WriteCopies from "./WriteCopies.svelte";
+import { placeWords } from "#web/watch/drawings/words/place_words.ts";
+import StageWords from "#web/watch/drawings/words/StageWords.svelte";
 import { pageMeasure } from "#web/watch/drawings/words/measure_text.svelte.ts";
 import type { Ground, StageFacts, Word } from "#web/watch/drawings/words/word.ts";
 
@@ -175,17 +182,12 @@ function hasLabel(flight: Flight): boolean {
   return !isAside(flight) && !(isUnexplained && flight.kind.startsWith("append"));
 }
 
-if (wordTools.loaded === null) void wordTools.load();
-const tools = $derived(wordTools.loaded);
-const clients = $derived.by(
-  withStableIdentity(() => (tools && wideForm ? tools.shownClients(session, width) : [])),
-);
+const clients = $derived.by(withStableIdentity(() => (wideForm ? shownClients(session, width) : [])));
 // The words are placed again only when one of these two changes.
 const facts = $derived.by(
-  withStableIdentity((): StageFacts | null => {
-    if (tools === null) return null;
+  withStableIdentity((): StageFacts => {
     const { frame } = display;
-    const requests = wideForm || form === "phone" ? tools.ownRequests(display.requests, frame) : [];
+    const requests = wideForm || form === "phone" ? ownRequests(display.requests, frame) : [];
     const shown = {
       form,
       links,
@@ -195,7 +197,7 @@ const facts = $derived.by(
       write: copiedWrite,
     };
     return {
-      ...tools.stageFacts(frame, shown),
+      ...stageFacts(frame, shown),
       quorum,
       clients: clients.map(({ who, caption }) => ({ who, caption })),
     };
@@ -209,9 +211,7 @@ const ground = $derived.by(
 );
 const measure = pageMeasure(page);
 const words = $derived.by(
-  withStableIdentity(() =>
-    isReady && tools && facts ? tools.placeWords(facts, ground, measure.current) : [],
-  ),
+  withStableIdentity(() => (isReady ? placeWords(facts, ground, measure.current) : [])),
 );
 
 let svg: SVGSVGElement | undefined = $state();
@@ -276,7 +276,7 @@ $effect(() => {
       {/each}
     {/if}
     {#if isReady}
-      {#if tools}<tools.ClientBox {clients} {words} {layout} />{/if}
+      <ClientBox {clients} {words} {layout} />
       {#each drawnBundles as bundle (bundle.key)}
         <Message
           flight={bundle.lead}
@@ -294,17 +294,12 @@ $effect(() => {
             {index}
             {layout}
             {form} />{/if}{/each}
-      {#if tools}
-        {#if copiedWrite}<tools.WriteCopies write={copiedWrite} {layout} {words} />{/if}
-        <tools.StageWords {words} names={members.map(({ name }) => name)} />
-      {/if}
-      {#if svg && tools && form !== "hero"}<tools.StageStroke {layout} {sited} {svg} />{/if}
+      {#if copiedWrite}<WriteCopies write={copiedWrite} {layout} {words} />{/if}
+      <StageWords {words} names={members.map(({ name }) => name)} />
+      {#if svg && form !== "hero"}<StageStroke {layout} {sited} {svg} />{/if}
     {/if}
   </svg>
-  {#if wordTools.error}<div class="failure float">
-      <LoadFailure error={wordTools.error} retry={wordTools.load} />
-    </div>{/if}
-  {#if panels.tool === "knife" && tools}<tools.KnifeHint />{/if}
+  {#if panels.tool === "knife"}<KnifeHint />{/if}
   <!-- These layouts have no account, and perhaps no log, that counts the disks. Sites leave no corner free. -->
   {#if copiedWrite && !sited && (form === "strip" || form === "embed")}<div class="gauge">
       <DiskGauge write={copiedWrite} small />
@@ -321,11 +316,6 @@ svg {
   inset: 0;
   touch-action: pinch-zoom;
   user-select: none;
-}
-.failure {
-  position: absolute;
-  inset: auto var(--s-12) var(--s-12);
-  padding: var(--s-12) var(--s-16);
 }
 .gauge {
   position: absolute;

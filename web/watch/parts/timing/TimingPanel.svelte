@@ -5,7 +5,7 @@ import { timingChangeOf } from "#core/cluster/frame/reading.ts";
 import { etcdTimersOf } from "#core/teaching/timing/etcd_timers.ts";
 import { CRASH_COUNT, experimentOn, replacedParts } from "#core/teaching/timing/experiment.ts";
 import { keyOf } from "#core/teaching/timing/experiment_address.ts";
-import { longestRoundTripMs } from "#core/teaching/timing/site_distance.ts";
+import { longestRoundTripMs } from "#core/cluster/sites/sites.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { closedByEscape } from "#web/kit/escape.ts";
 import { moveFocus, returnFocus } from "#web/kit/focus_keeper.ts";

@@ -11,7 +11,7 @@ interface OpenedCluster {
 }
 
 /** @param onDisksDeleted called when the live cluster has started over because the browser deleted its disks. */
-export async function openOwnCluster(onDisksDeleted: () => void): Promise<OpenedCluster> {
+export default async function openOwnCluster(onDisksDeleted: () => void): Promise<OpenedCluster> {
   const opened = await ClusterHost.open();
   if (opened.kind === "open") {
     opened.cluster.onDisksDeleted = onDisksDeleted;

@@ -9,7 +9,7 @@ import { NoCluster } from "../runs/shown_cluster.ts";
 import type { LastRun } from "../sharing/last_run.svelte.ts";
 import type { StageLock } from "../stage_lock.svelte.ts";
 import { reportHostFailure, reportSimulated } from "./hosting_notices.ts";
-import type { openOwnCluster } from "./open.ts";
+import type openOwnCluster from "./open.ts";
 import type { Proposal } from "./proposal.svelte.ts";
 import type { RecoveryReport } from "./recovery_report.svelte.ts";
 
