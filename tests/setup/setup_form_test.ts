@@ -117,3 +117,20 @@ Deno.test("a link without a release or parts keeps its form and its address", ()
 
   assert.equal(formToQuery(formFromQuery(new URLSearchParams(link))).toString(), link);
 });
+
+Deno.test("a link of 0.12.0, which stores no sites, opens with the sites that it showed", () => {
+  const sitesIn = (names: string, sizing = "") => {
+    const machines = names.split(" ").map((
+      name,
+      at,
+    ) => ["m", `${name} http://10.0.0.${at}:2380 http://10.0.0.${at}:2379`]);
+    const form = formFromQuery(new URLSearchParams([...machines, ...sizing ? [["sizing", sizing]] : []]));
+    assert.deepEqual(formFromQuery(formToQuery(form)), form);
+    return form.machines.map(({ site }) => site ?? "-").join(" ");
+  };
+
+  assert.equal(sitesIn("etcd-a-1 etcd-b-1 etcd-c-1", "sites=机房B=1,机房C=1,机房A=1"), "机房B 机房C 机房A");
+  assert.equal(sitesIn("db1 db2 witness", "sites=fra=2,lon=1"), "fra fra lon");
+  assert.equal(sitesIn("etcd-fra-1 etcd-lon-1 etcd-fra-2"), "fra lon fra");
+  assert.equal(sitesIn("etcd0 etcd1 etcd2", "sites=3"), "- - -");
+});

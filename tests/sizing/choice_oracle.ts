@@ -76,6 +76,17 @@ export function restartMs(network: Network, members: readonly number[], leader: 
   );
 }
 
+/** From any site, wherever the leader is, while any one follower is down. */
+export function slowestRestartMs(network: Network, members: readonly number[]): number {
+  return Math.max(
+    ...members.flatMap((_, leader) =>
+      [...members.keys()].filter((at) => at !== leader).flatMap((at) =>
+        members.map((client) => writeMs(network, members, { leader, client, down: [at] }))
+      )
+    ),
+  );
+}
+
 export function meets(network: Network, members: readonly number[], wanted: Wanted): boolean {
   return survives(members, wanted.survive) &&
     (wanted.availability === null || availabilityOf(members) >= wanted.availability) &&

@@ -101,7 +101,17 @@ Deno.test("each recommendation meets the need, no smaller placement does, and a 
       const fastestMs = Math.min(...rivals.map((one) => oracle.slowestMs(network, one)));
       assert.deepEqual(figures, [fastestMs, oracle.slowestMs(network, own.members)], what);
     }
-    if (objection === "restart") {
+    if (wanted.latency !== null) {
+      const isFast = (one) => oracle.slowestRestartMs(network, one) <= wanted.latency;
+      const base = objection === "restart" ? other : own;
+      const sparing = ofSize(smallest + 2).filter((one) => oracle.meets(network, one, wanted) && isFast(one));
+      assert.equal(
+        objection === "restart",
+        !isFast(base.members) && smallest <= 5 && sparing.length > 0,
+        what,
+      );
+      assert.ok(objection !== "restart" || isFast(own.members), what);
+    } else if (objection === "restart") {
       const [slowMs, sparedMs] = [other, own].map(({ members, leader }) =>
         oracle.restartMs(network, members, leader)
       );

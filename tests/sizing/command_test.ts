@@ -89,7 +89,7 @@ Deno.test("unusual input gets a plausible answer, or a notice", () => {
       "5 nodes 3 zones --rtt zones": /── 2\+2\+1 .*3 ms in A, 5 ms in B and 5 ms in C/,
       "3": /1\+1\+1 would survive.*zones of one region/,
       "us-east-1a=2,us-east-1b=2,us-east-1c=1": /set the round trips to “zones”/,
-      "3 --keys 100 --value-bytes 100KB --writes 1/h": /120 MiB to 310 MiB.*first 30 days.*2 cores and 8 GiB/,
+      "3 --keys 100 --value-bytes 100KB --writes 1/h": /120 MiB to 310 MiB.*first 30 days.*2 cores and 2 GiB/,
       "3 --keys 1000 --value-bytes 2KiB --writes 120 --release 3.5":
         /quota to 7 GiB.*3.7 GiB to 5.6 GiB.*and 16 GiB.*above 1 GB/,
       "3 --keys 1M --writes 1": /2 cores and 8 GiB/,

@@ -21,10 +21,10 @@ kubernetes   2000      3.4   1.1GiB   2.2GiB     8GiB   1.3GiB   6.9GiB   7.1GiB
 kubernetes   2000      3.5   1.1GiB   2.2GiB     8GiB   1.3GiB   6.9GiB   7.1GiB    26GiB    16/64
 kubernetes   2000      3.6   1.1GiB   2.2GiB     8GiB   1.2GiB   6.4GiB   7.1GiB    26GiB    16/64
 kubernetes   2000      3.7   1.1GiB   2.2GiB     8GiB   1.2GiB   6.4GiB   7.1GiB    26GiB    16/64
-patroni         1      3.4    31KiB     1MiB     2GiB    35MiB   110MiB   460MiB     7GiB      2/8
-patroni         1      3.5    31KiB     1MiB     2GiB    35MiB   110MiB   460MiB     7GiB      2/8
-patroni         1      3.6    31KiB     1MiB     2GiB    32MiB   100MiB   460MiB     7GiB      2/8
-patroni         1      3.7    31KiB     1MiB     2GiB    32MiB   100MiB   460MiB     7GiB      2/8
+patroni         1      3.4    31KiB     1MiB   510MiB    35MiB   110MiB   460MiB     2GiB      2/2
+patroni         1      3.5    31KiB     1MiB   510MiB    35MiB   110MiB   460MiB     2GiB      2/2
+patroni         1      3.6    31KiB     1MiB   510MiB    32MiB   100MiB   460MiB     2GiB      2/2
+patroni         1      3.7    31KiB     1MiB   510MiB    32MiB   100MiB   460MiB     2GiB      2/2
 discovery    1000      3.4   530KiB   5.1MiB     2GiB    42MiB   120MiB   470MiB     7GiB      2/8
 discovery    1000      3.5   530KiB   5.1MiB     2GiB    42MiB   120MiB   470MiB     7GiB      2/8
 discovery    1000      3.6   530KiB   5.1MiB     2GiB    37MiB   110MiB   470MiB     7GiB      2/8

@@ -94,6 +94,8 @@ pageTest("an assumed distance ends with the text that names it", STILL, async ({
       ["2+2+1", "3 ms | 5 ms | 33 ms"],
       ["5 nodes 3 zones", "3 ms | 5 ms | 5 ms"],
       ["两地三中心五节点", "3 ms | 5 ms | 33 ms"],
+      ["az1=3,az2=2,az3=2", "3 ms | 5 ms | 5 ms"],
+      ["az1, az2, az3,", "3 ms | 5 ms | 5 ms"],
     ]
   ) {
     await placementField(page).fill(text);
@@ -146,3 +148,21 @@ Deno.test("a chosen placement and its link keep the round trips that were assume
     assert.equal(assumedRoundTripsMs(one).length, 2);
   }
 });
+
+pageTest(
+  "a corrected name keeps its round trips, and another site does not get them",
+  STILL,
+  async ({ page, url }) => {
+    await open(page, `${url}#/lab?sites=dc1=1,dc2=1,clodu=1&rtt=dc1-dc2=3,dc1-clodu=25,dc2-clodu=25`);
+    const typeThird = async (...names: string[]) => {
+      for (const name of names) await placementField(page).fill(`dc1=1,dc2=1,${name}=1`);
+    };
+
+    await typeThird("clod", "clo", "clou", "cloud");
+    await assertRow(page, "none", "4 ms | 7 ms | 29 ms");
+    await page.waitForURL(/dc2-cloud%3D25&release=3.6&assumed=release$/);
+
+    await typeThird("clo", "c", "ca", "cairo");
+    await assertRow(page, "none", "4 ms | 7 ms | 34 ms");
+  },
+);

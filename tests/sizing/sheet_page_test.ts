@@ -175,3 +175,82 @@ pageTest(
     assert.equal(await machines(page), "etcd-a-1 etcd-a-2 db etcd-b-2 etcd-c-1 etcd-c-2");
   },
 );
+
+const FAR_FIRST = "#/lab?choose=机房A,机房B,机房C&rtt=机房A-机房B=30,机房A-机房C=30,机房B-机房C=2";
+const sitesShown = async (page) =>
+  (await page.locator("td.site").allInnerTexts()).map((text) => text.trim()).join(" ");
+
+async function reload(page, awaited: RegExp): Promise<void> {
+  await page.waitForURL(awaited);
+  const address = page.url();
+  await page.goto("about:blank");
+  await page.goto(address);
+}
+
+pageTest(
+  "a machine keeps its site when it is renamed, and a reload stays on the production files",
+  STILL,
+  async ({ page, url }) => {
+    await setUp(page, `${url}${FAR_FIRST}&writes=500&retention=24h`);
+    assert.equal(await machines(page), "etcd-b-1 etcd-b-2 etcd-c-1 etcd-c-2 etcd-a-1");
+
+    await page.getByLabel("Name, machine 2").fill("etcd-a-2");
+    await press(page, /^3 members/);
+    await press(page, /^5 members/);
+    await press(page, "For production");
+    await reload(page, /etcd-a-2.*show=production/);
+
+    await expect(page.getByLabel("Peer URL, machine 1")).toHaveValue("https://10.0.1.10:2380");
+    assert.equal(await sitesShown(page), "机房B 机房B 机房C 机房C 机房A");
+    const readme = await productionFile(page, "README.md");
+    assert.match(readme, /keeps 45 min of history\. You asked for 24 h[^]*\| etcd-a-2 \| 机房B \|/);
+    assert.match(readme, /these endpoints: `(https:\/\/10\.0\.[12]\.1[01]:2379,?){4}`/);
+  },
+);
+
+pageTest(
+  "typed addresses survive another size and a corrected name in Sizing",
+  STILL,
+  async ({ page, url }) => {
+    await setUp(page, `${url}#/lab?sites=dc1=1,dc2=1,clodu=1&rtt=zones`);
+    await page.getByLabel("Peer URL, machine 1").fill("http://192.168.1.7:2380");
+    await page.getByLabel("Peer URL, machine 3").fill("http://172.16.0.9:2380");
+
+    await page.getByRole("link", { name: /^What does .* survive/ }).click();
+    await placementField(page).fill("new=1,dc1=2,dc2=1,clodu=1");
+    await page.getByRole("link", { name: "Set it up" }).click();
+    await page.getByRole("link", { name: /^What does .* survive/ }).click();
+    await placementField(page).fill("new=1,dc1=2,dc2=1,cloud=1");
+    await page.getByRole("link", { name: "Set it up" }).click();
+
+    await output(page).waitFor();
+    assert.equal(await machines(page), "etcd-new-1 etcd-dc1-1 etcd-dc1-2 etcd-dc2-1 etcd-cloud-1");
+    for (
+      const [at, host] of ["10.0.1.10", "192.168.1.7", "192.168.1.8", "10.0.2.10", "172.16.0.9"].entries()
+    ) {
+      await expect(page.getByLabel(`Peer URL, machine ${at + 1}`)).toHaveValue(`http://${host}:2380`);
+    }
+  },
+);
+
+pageTest(
+  "Patroni's files list the far member, and its cluster starts on this machine",
+  STILL,
+  async ({ page, url }) => {
+    await setUp(page, `${url}${FAR_FIRST}&workload=patroni&survive=two-members`);
+    const size = (await machines(page)).split(" ").length;
+
+    assert.equal(
+      (await productionFile(page, "README.md")).match(/these endpoints: `(.*)`/)[1].split(",").length,
+      size,
+    );
+    await page.getByRole("combobox", { name: "Preset" }).selectOption("local");
+    assert.equal(await machines(page), "infra1 infra2 infra3 infra4 infra5");
+    await page.getByRole("link", { name: /^On this machine/ }).click();
+    await reload(page, /quick/);
+
+    await expect(page.locator("[data-quick-start]")).toContainText(
+      /cluster start --sites '?机房B=2,机房C=2,机房A=1'? -- .*--quota-backend-bytes=536870912/,
+    );
+  },
+);

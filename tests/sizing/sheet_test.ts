@@ -23,14 +23,18 @@ Deno.test("two data centres and a cloud region get 2+2+1, for the price of a nea
     sheet,
     /Why not three\? With 1\+1\+1, a near follower’s restart would slow writes from 4 to 26 ms/,
   );
-  assert.match(sheet, /\nOne follower +4 +7\nThe leader +4–51 +4–51 +0\.9–3\.1 s\n/);
+  assert.match(sheet, /\nOne follower +4 +7 .*\nThe leader +4–51 +4–51 +0\.9–3\.1 s /);
   assert.match(sheet, /The 3 GiB quota is at least twice the estimated peak of 1\.5 GiB/);
   assert.match(sheet, /--etcd-servers=(https:\/\/etcd-dc[12]-[12]:2379,?){4}\n/);
   assert.match(
     sheet,
+    /lose the link dc1–dc2, controllers in dc2 can lose their leases\n[^]*move-leader` to cloud/,
+  );
+  assert.match(
+    sheetOf(CASE.replace(/ --workload.*/, "")),
     /move the leader to cloud\nWrites from dc1 then take 51 ms instead of 4[^]*"etcd-cloud-1/,
   );
-  assert.ok(sheet.split(/\s+/).length <= 300);
+  assert.ok(sheet.replace(/Add --details.*/, "").split(/\s+/).length <= 300);
 });
 
 Deno.test("the typed placement, and the sheet's own command, give the same answers as the choice", () => {
@@ -99,6 +103,7 @@ Deno.test("sites and needs may be written in other ways, or are refused with an 
       "dc1；dc2，cloud",
       "dc1+dc2+cloud",
       "dc1、dc2、cloud。",
+      "dc1, dc2, cloud,",
     ]
   ) {
     for (const loss of ["Two Members", "2 nodes"]) {

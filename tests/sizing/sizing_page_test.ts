@@ -2,7 +2,8 @@
 
 import { ANSWER_EN } from "#core/teaching/sizing/answers/en.ts";
 import { speedAnswer } from "#core/teaching/sizing/answers/speed.ts";
-import { describeText } from "#core/teaching/sizing/model/description.ts";
+import { describe, describeText } from "#core/teaching/sizing/model/description.ts";
+import { ASSUMED } from "#core/teaching/sizing/model/round_trips.ts";
 import { pageTest } from "../support/in_process.ts";
 import { assertShown, expect } from "../support/shown.ts";
 import { assertRow, open, press } from "./page_steps.ts";
@@ -49,7 +50,11 @@ pageTest(
     await page.waitForURL(/eu-west-1/);
     await open(page, `${page.url()}&seed=7`, { folds: ["fast"] });
 
-    await assertShown(verdict, speedAnswer(describeText(placement), ANSWER_EN).title);
+    await assertShown(
+      verdict,
+      speedAnswer(describe({ ...describeText(placement).stated, roundTrips: ASSUMED.zones }), ANSWER_EN)
+        .title,
+    );
     await page.getByText("it is ignored: seed=7").waitFor();
     await page.getByText("These names look like separate regions").waitFor();
     await page.locator("[data-answer=fast]").getByRole("button", { name: "Regions" }).click();

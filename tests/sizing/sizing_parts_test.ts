@@ -200,7 +200,7 @@ Deno.test("Set up gets a machine for each voter, in its site, and the timeouts f
   assert.deepEqual(far.timeouts, { heartbeatMs: 150, electionMs: 1_500 });
   assert.equal(printPlacement({ sites: sitesOf(far) }), "fra=2,lon=1");
   const chinese = formFor(placementOf([{ name: "北京", voters: 2 }, { name: "上海", voters: 1 }]));
-  assert.deepEqual([printPlacement({ sites: sitesOf(chinese) }), chinese.timeouts], ["2+1", {
+  assert.deepEqual([printPlacement({ sites: sitesOf(chinese) }), chinese.timeouts], ["北京=2,上海=1", {
     heartbeatMs: 100,
     electionMs: 1_000,
   }]);

@@ -59,7 +59,7 @@ export function distanceIn(text: string): Distance | null {
 /** Sites without their counts: "dc1, dc2, cloud". Each gets one voter, until Sizing chooses how many. */
 export function parseSiteNames(text: string): ParsedPlacement {
   if (text.length > TEXT_LENGTH_MAX) return failed(REASONS.siteNamesUnreadable());
-  const list = plain(text).replace(/ ?[.。]$/, "");
+  const list = plain(text).replace(/ ?[.。,;]$/, "");
   const names = list.split(/[,;+/]/.test(list) ? / ?[,;+/] ?/ : " ");
   if (names.some((name) => /[=:]/.test(name) || isCounting(wordsIn(name)))) {
     return failed(REASONS.siteNamesUnreadable());
@@ -86,7 +86,7 @@ function readSites(text: string): ({ readonly ok: true } & Described) | ReturnTy
     return failed(isCounts ? REASONS.placementTooLarge(MEMBER_COUNT_MAX) : REASONS.placementUnreadable());
   }
   try {
-    return { ok: true, ...describedBy(plain(text).replace(/ ?[.。?!]$/, "")) };
+    return { ok: true, ...describedBy(plain(text).replace(/ ?[.。?!,;]$/, "")) };
   } catch (error) {
     if (error instanceof Failure) return failed(error.reason);
     throw error;

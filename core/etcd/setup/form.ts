@@ -7,6 +7,8 @@ export interface SetupMachine {
   /** The URL at which peers reach it: advertised, and also listened on when its host is an address. */
   readonly peerUrl: string;
   readonly clientUrl: string;
+  /** The name of its site. In a cluster without several sites, no machine has one. */
+  readonly site?: string;
 }
 
 export interface SetupForm {
@@ -26,8 +28,10 @@ export interface SetupForm {
   readonly timeouts: { readonly heartbeatMs: number; readonly electionMs: number } | null;
   /** 1 to 9. */
   readonly machines: readonly SetupMachine[];
-  /** The names of machines so far from the others that clients should not use them, nor should they lead. */
+  /** The names of machines so far from the others that they should not lead. */
   readonly farMachines?: readonly string[];
+  /** Whether slower writes are no matter to the application. Its clients then use the far machines too. */
+  readonly acceptsSlowWrites?: boolean;
   /** The etcd release that the generated deployment files (see production/) target. */
   readonly release: SetupRelease;
   readonly quotaBytes: number;
@@ -49,8 +53,15 @@ export function isSupported(release: SetupRelease): boolean {
 }
 
 /** The client URLs to give to applications. */
-export function endpointsOf({ machines, farMachines = [] }: SetupForm): string[] {
-  return machines.filter(({ name }) => !farMachines.includes(name)).map(({ clientUrl }) => clientUrl);
+export function endpointsOf(form: SetupForm): string[] {
+  return form.machines.filter(({ name }) => !avoidedMachinesOf(form).includes(name)).map(({ clientUrl }) =>
+    clientUrl
+  );
+}
+
+/** The machines that are no endpoints, and that raise an alert when they lead. */
+export function avoidedMachinesOf({ farMachines = [], acceptsSlowWrites }: SetupForm): readonly string[] {
+  return acceptsSlowWrites ? [] : farMachines;
 }
 
 /** What is the same on every member, and what Sizing advises. */

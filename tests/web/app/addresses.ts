@@ -31,6 +31,7 @@ export const WORKING = [
   "#/setup",
   "#/setup/machines?by=static&program=etcd&production=tls&m=a+http://10.0.0.1:2380+http://10.0.0.1:2379",
   "#/setup?sites=2+2+1&timeouts=200-2000&release=3.5&quota=8589934592&retention=30m&sizing=sites%3D2%2B2%2B1",
+  "#/setup/machines?show=production&m=a+http://10.0.0.1:2380+http://10.0.0.1:2379&in=dc1",
   "#/setup?snapshot-count=5000&max-request-bytes=2097152&without=compaction",
   "#/setup?token=one&discovery=http://d.test/a&domain=a.test&dir=/data&certs=/certs",
   `#/attach?at=127.0.0.1:2379&secret=${HEX}`,

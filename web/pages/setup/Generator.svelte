@@ -1,12 +1,5 @@
-<script module lang="ts">
-// The form's values outlive a visit to another page.
-import { setSetup, Setup } from "./setup.svelte.ts";
-const setup = new Setup();
-</script>
-
 <script lang="ts">
 // Turns a form into the commands for each machine of a real cluster. The form is stored in the URL.
-import { untrack } from "svelte";
 import { setupSentence } from "#core/etcd/setup/mod.ts";
 import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { ESSAY_PATH, plainPath } from "../../addresses/plain.ts";
@@ -23,6 +16,7 @@ import LoadWarning from "./LoadWarning.svelte";
 import MachineTable from "./MachineTable.svelte";
 import MemberSettings from "./MemberSettings.svelte";
 import OutputPane from "./OutputPane.svelte";
+import { getSetup } from "./setup.svelte.ts";
 import SizePicker from "./SizePicker.svelte";
 import WarningBar from "./WarningBar.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
@@ -33,12 +27,8 @@ const page = getPage();
 const session = getSession();
 const { router } = page;
 const language = $derived(page.language);
-setSetup(setup);
+const setup = getSetup();
 
-$effect.pre(() => {
-  const { query } = router.place;
-  if (query.size > 0) untrack(() => setup.open(query));
-});
 // URL updates are debounced, because browsers reject one per keystroke.
 const ADDRESS_MS = 250;
 $effect(() => {
@@ -143,7 +133,7 @@ function fillFrom(name: string): void {
       <div>
         <MachineTable {text} {language} />
         {#if setup.form.farMachines?.length}<p class="sub mt-8 break-anywhere">
-            {text.far(setup.form.farMachines)}
+            {text.far(setup.form.farMachines, setup.form.acceptsSlowWrites === true)}
           </p>{/if}
         <div class="both columns middle mt-12">
           <span class="sub">{text.program}</span>

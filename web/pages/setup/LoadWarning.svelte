@@ -4,7 +4,8 @@ import { ANSWER_EN } from "#core/teaching/sizing/answers/en.ts";
 import { fitAnswer } from "#core/teaching/sizing/answers/fit.ts";
 import { rateFact } from "#core/teaching/sizing/answers/speed.ts";
 import { ANSWER_ZH } from "#core/teaching/sizing/answers/zh.ts";
-import { capacityFor } from "#core/teaching/sizing/model/advice.ts";
+import { heaviestOf } from "#core/teaching/sizing/model/advice.ts";
+import { capacityOf } from "#core/teaching/sizing/model/capacity.ts";
 import { isRateRuledOut } from "#core/teaching/sizing/model/write_rate.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { SetupStrings } from "./en.ts";
@@ -17,7 +18,7 @@ const { description } = $derived(setup);
 const page = getPage();
 const words = $derived(page.language === "zh" ? ANSWER_ZH : ANSWER_EN);
 const problems = $derived.by(() => {
-  const { verdict } = capacityFor(description);
+  const { verdict } = capacityOf(heaviestOf(description));
   const fit = fitAnswer(description, words);
   const rate = rateFact(description, words);
   return [

@@ -4,7 +4,7 @@
 import { type SetupMachine, setupSentence, type SetupWarning } from "#core/etcd/setup/mod.ts";
 import type { LanguageCode } from "#web/addresses/place.ts";
 import type { SetupStrings } from "./en.ts";
-import { FIELD_LENGTH_MAX } from "./form.ts";
+import { FIELD_LENGTH_MAX, hasSites } from "./form.ts";
 import { getSetup } from "./setup.svelte.ts";
 import WarningBar from "./WarningBar.svelte";
 import { announcedOnChange } from "#web/kit/announced.ts";
@@ -20,10 +20,11 @@ const FIELDS = [
   ["clientUrl", "client"],
 ] as const;
 
-const longest = (field: keyof SetupMachine) =>
-  Math.max(...setup.form.machines.map((machine) => machine[field].length));
+type Field = (typeof FIELDS)[number][0];
 
-function isBad(machine: SetupMachine, field: keyof SetupMachine): boolean {
+const longest = (field: Field) => Math.max(...setup.form.machines.map((machine) => machine[field].length));
+
+function isBad(machine: SetupMachine, field: Field): boolean {
   const own = setup.plan.warnings.filter((warning) => warning.machine === machine.name).map(({ key }) => key);
   if (field === "name") return own.some((key) => key.startsWith("name."));
   if (field === "clientUrl") return own.includes("client.localhost") || own.includes("port.same");
@@ -42,7 +43,8 @@ function suggestedFix(warning: SetupWarning): { readonly label: string; take(): 
   style:--url-length={Math.max(longest("peerUrl"), longest("clientUrl"))}>
   <thead>
     <tr>
-      {#each FIELDS as [, column] (column)}<th class="nowrap" scope="col">
+      {#if hasSites(setup.form)}<th class="site nowrap" scope="col">{text.columns.site}</th>{/if}
+      {#each FIELDS as [, column] (column)}<th class={[column, "nowrap"]} scope="col">
           {text.columns[column]}
         </th>{/each}<th class="nowrap" scope="col">
         {text.columns.id}
@@ -53,6 +55,9 @@ function suggestedFix(warning: SetupWarning): { readonly label: string; take(): 
     <!-- A machine is identified only by its place: every field of it can be edited. -->
     {#each setup.form.machines as machine, place (place)}
       <tr data-machine={machine.name}>
+        {#if machine.site}<td class="site bold break-anywhere" data-label={text.columns.site}>
+            {machine.site}
+          </td>{/if}
         {#each FIELDS as [field, column] (field)}
           <td class={field} data-label={text.columns[column]}>
             <input
@@ -106,7 +111,10 @@ tr > * {
   padding: 0;
   font-size: var(--t-xs);
 }
-tr > :first-child {
+tr > .site {
+  flex: 0 0 6em;
+}
+tr > .name {
   flex: 0 1 calc(var(--name-length) * var(--letter-width) + var(--s-16));
 }
 tr > :last-child {

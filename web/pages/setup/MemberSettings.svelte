@@ -3,7 +3,9 @@
 import { tuningFlags } from "#core/etcd/setup/flags.ts";
 import { isSupported, SETUP_RELEASES } from "#core/etcd/setup/mod.ts";
 import { hashOf } from "#web/addresses/place.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { queryOf } from "../sizing/link.ts";
+import { changedRequestOf } from "./changed_request.ts";
 import type { SetupStrings } from "./en.ts";
 import { getSetup } from "./setup.svelte.ts";
 import WarningBar from "./WarningBar.svelte";
@@ -11,6 +13,8 @@ import WarningBar from "./WarningBar.svelte";
 let { text }: { text: SetupStrings["settings"] } = $props();
 const setup = getSetup();
 const endOfSupport = $derived(text.support[setup.form.release]);
+const page = getPage();
+const changed = $derived(changedRequestOf(setup, page.language));
 const flags = $derived(tuningFlags(setup.form).map(({ flag, value }) => `--${flag}=${value}`));
 </script>
 
@@ -27,6 +31,7 @@ const flags = $derived(tuningFlags(setup.form).map(({ flag, value }) => `--${fla
     </span>
   </span>
   {#if endOfSupport}<WarningBar sentence={endOfSupport} />{/if}
+  {#if changed}<WarningBar sentence={changed} />{/if}
   <ul class="plain-list mono text-code">
     {#each flags as flag (flag)}<li>{flag}</li>{/each}
   </ul>

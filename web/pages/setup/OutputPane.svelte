@@ -7,6 +7,7 @@ import { reviewOf } from "#core/etcd/setup/production/review.ts";
 import { saveFile } from "#web/kit/save_file.ts";
 import type { SetupStrings } from "./en.ts";
 import Icon from "../../kit/Icon.svelte";
+import { changedRequestOf } from "./changed_request.ts";
 import ReviewFiles from "./ReviewFiles.svelte";
 import { checkedText, copiedText, savedText, splitAtMatches, startsMembers } from "./output.ts";
 import { CHECK_HASH, offerFiles } from "./files_to_check.ts";
@@ -19,7 +20,11 @@ let { text, onsaved }: { text: SetupStrings; onsaved: () => void } = $props();
 const setup = getSetup();
 const page = getPage();
 const owners = $derived(setup.files.flatMap(({ machine }) => (machine === null ? [] : [machine])));
-const review = $derived(setup.kind === "review" ? reviewOf(setup.form, page.language) : null);
+const review = $derived(
+  setup.kind === "review"
+    ? reviewOf(setup.form, page.language, changedRequestOf(setup, page.language))
+    : null,
+);
 const folder = $derived(review?.kind === "files" ? review.files : []);
 let openPath = $state("");
 const open = $derived(folder.find(({ path }) => path === openPath) ?? folder[0]);

@@ -3,8 +3,12 @@ import type { Place } from "#web/addresses/place.ts";
 import type { Session } from "#web/watch/state/session.ts";
 import { FIRST_FORM, formToQuery } from "./form.ts";
 import { type Section, SECTIONS, setupHash } from "./sections.ts";
+import { setSetup, Setup } from "./setup.svelte.ts";
 
 export { addressForm } from "./address_form.ts";
+
+// The form's values outlive a visit to another page.
+const setup = new Setup();
 
 export function load(place: Place, { page }: Session) {
   const section = sectionOf(place);
@@ -27,6 +31,7 @@ function sectionOf({ path, query }: Place): Section {
 
 <script lang="ts">
 // "Real cluster": the first commands, and the generator of files.
+import { untrack } from "svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { setupEn } from "./en.ts";
 import { CHECK_HASH } from "./files_to_check.ts";
@@ -37,6 +42,15 @@ import { setupZh } from "./zh.ts";
 let { section }: { readonly section: Section } = $props();
 const page = getPage();
 const text = $derived(page.language === "zh" ? setupZh : setupEn);
+const { query } = $derived(page.router.place);
+/** A cluster from Sizing goes along to the other section. */
+const isDesigned = $derived(query.has("sizing"));
+setSetup(setup);
+
+$effect.pre(() => {
+  const { query } = page.router.place;
+  if (query.size > 0) untrack(() => setup.open(query));
+});
 </script>
 
 {#snippet link(href: string, { title, note }: { title: string; note: string }, isCurrent: boolean)}
@@ -52,7 +66,11 @@ const text = $derived(page.language === "zh" ? setupZh : setupEn);
       <h1 class="page-title">{text.title}</h1>
       <nav class="hstack stretch mt-12" aria-label={text.title}>
         {#each SECTIONS as one (one)}
-          {@render link(setupHash(one), text.sections[one], one === section)}
+          {@render link(
+            setupHash(one, isDesigned ? setup.query : undefined),
+            text.sections[one],
+            one === section,
+          )}
         {/each}
         {#if CHECK_HASH}{@render link(CHECK_HASH, text.sections.check, false)}{/if}
       </nav>
@@ -61,7 +79,7 @@ const text = $derived(page.language === "zh" ? setupZh : setupEn);
       <Generator {text} />
     {:else}
       <div class="body">
-        <QuickStart text={text.quick} />
+        <QuickStart text={text.quick} {isDesigned} />
       </div>
     {/if}
   </main>

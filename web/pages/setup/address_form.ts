@@ -1,6 +1,6 @@
 // Reads `#/setup`. The form itself warns about what its fields hold, such as a URL without a port.
 
-import type { Placement } from "#core/cluster/sites/placement.ts";
+import { isSiteName, type Placement, SITE_COUNT_MAX } from "#core/cluster/sites/placement.ts";
 import { parsePlacement } from "#core/cluster/sites/placement_text.ts";
 import { withoutControls } from "#core/etcd/setup/controls.ts";
 import { MACHINE_COUNT_MAX, type SetupForm, type SetupMachine } from "#core/etcd/setup/mod.ts";
@@ -15,7 +15,9 @@ import {
 import type { Place } from "#web/addresses/place.ts";
 import { TUNING_PARSERS, tuningIn } from "#web/addresses/setup.ts";
 import { linkIn } from "../sizing/address_form.ts";
-import { FIELD_LENGTH_MAX, FIRST_FORM, machinesAt, METHODS } from "./form.ts";
+import { FIELD_LENGTH_MAX, FIRST_FORM, inSites, machinesAt, METHODS } from "./form.ts";
+import { releasedSitesOf } from "./released_sites.ts";
+import { askedIn } from "./sizing_link.ts";
 
 /** Three fields, which grow a little when the form adds TLS or numbers a machine. */
 const MACHINE_LENGTH_MAX = 4 * FIELD_LENGTH_MAX;
@@ -30,7 +32,9 @@ export const SETUP_PARSERS = {
   dir: fieldIn,
   certs: fieldIn,
   m: machineIn,
+  in: (text: string) => siteNamesIn(text),
   sites: placementIn,
+  show: oneOf(["production"]),
   production: oneOf(["tls"]),
   sizing: originIn,
 };
@@ -41,6 +45,7 @@ export function addressForm({ query }: Place): AddressForm {
     ...SETUP_PARSERS,
     ...TUNING_PARSERS,
     ...(machineCount > MACHINE_COUNT_MAX && { m: refused({ kind: "tooMany", max: MACHINE_COUNT_MAX }) }),
+    in: (text: string) => siteNamesIn(text, machineCount),
     ...(machineCount > 0 && { sites: refused({ kind: "conflict", other: "m" }) }),
   };
   return { partCountMax: 1, repeatable: "m", parameters };
@@ -48,8 +53,12 @@ export function addressForm({ query }: Place): AddressForm {
 
 /** The reverse of `formToQuery`. */
 export function formFromQuery(query: URLSearchParams): SetupForm {
-  const { by, program, token, discovery, domain, dir, certs, sites } = valuesIn(query, SETUP_PARSERS);
-  const machines = allValuesIn(query, "m", machineIn);
+  const { by, program, token, discovery, domain, dir, certs, sites, sizing = "", in: stored } = valuesIn(
+    query,
+    SETUP_PARSERS,
+  );
+  const listed = allValuesIn(query, "m", machineIn);
+  const machines = inSites(listed, stored ?? releasedSitesOf(listed, askedIn(sizing).placement.sites));
   return withoutControls({
     program: program ?? "etcd",
     method: by ?? FIRST_FORM.method,
@@ -76,6 +85,19 @@ function machineIn(text: string): SetupMachine | Refusal {
   if (text.length > MACHINE_LENGTH_MAX) return new Refusal({ kind: "tooLong", max: MACHINE_LENGTH_MAX });
   const [peerUrl = "", clientUrl = ""] = words.splice(-2);
   return { name: words.join(" "), peerUrl, clientUrl };
+}
+
+/** Each machine's site, in the order of the machines. */
+function siteNamesIn(text: string, machineCount?: number): string[] | Refusal {
+  if (machineCount === 0) return new Refusal({ kind: "needs", other: "m" });
+  const names = text.split(" ");
+  const siteCount = new Set(names).size;
+  if (siteCount > SITE_COUNT_MAX) return new Refusal({ kind: "tooMany", max: SITE_COUNT_MAX });
+  const areDistinct = new Set(text.toLowerCase().split(" ")).size === siteCount;
+  const count = machineCount ?? names.length;
+  if (names.length === count && areDistinct && names.every(isSiteName)) return names;
+  const example = Array.from({ length: Math.min(count, MACHINE_COUNT_MAX) }, (_, at) => `dc${at % 3 + 1}`);
+  return new Refusal({ kind: "notLike", example: example.join("+") });
 }
 
 function placementIn(text: string): Placement | Refusal {

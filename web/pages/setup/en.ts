@@ -14,7 +14,7 @@ const count = (number: number) => COUNTS[number] ?? String(number);
 export const setupEn = {
   title: "Run a real cluster",
   sections: {
-    quick: { title: "On this machine", note: "Four commands to get started" },
+    quick: { title: "On this machine", note: "A few commands to get started" },
     machines: { title: "On your own machines", note: "Generate each machine’s files" },
     check: { title: "Will it start?", note: "Check the files that you have" },
   },
@@ -28,9 +28,13 @@ export const setupEn = {
       title: "Add two more",
       text: "Run this in two more terminals. Each new member copies the log, and then gets a vote.",
     },
+    designed: {
+      title: "Start the cluster from your sheet",
+      text: "It runs every member on this machine, with the sheet’s flags and the delays between its sites.",
+    },
     write: {
       title: "Write a key",
-      text: "Use a fourth terminal. `ctl` takes etcdctl’s commands, so `get hello` reads the key back.",
+      text: "Use another terminal. `ctl` takes etcdctl’s commands, so `get hello` reads the key back.",
     },
     view: {
       title: "Watch them in the live view",
@@ -45,10 +49,12 @@ export const setupEn = {
   subtitle: "Fill in this form to get each machine’s commands. Flotilla and etcd take the same flags.",
   votersOnly: "These files start the voters. A learner can only join a running cluster.",
   load: { full: "Your load does not fit this cluster.", tight: "Your load barely fits this cluster." },
-  far: (names: readonly string[]) =>
-    `By your description in Sizing, far from the others: ${
-      names.join(", ")
-    }. The clients’ endpoints leave far members out, and an alert fires when one leads.`,
+  far: (names: readonly string[], areEndpoints: boolean) =>
+    `By your description in Sizing, far from the others: ${names.join(", ")}. ${
+      areEndpoints
+        ? "No script hands the lead to a far member."
+        : "The clients’ endpoints leave far members out, and an alert fires when one leads."
+    }`,
   addLearner: "How to add a member",
   settings: {
     title: "Settings",
@@ -114,7 +120,7 @@ export const setupEn = {
   dataDir: "Data directory",
 
   machines: "Machines",
-  columns: { name: "Name", peer: "Peer URL", client: "Client URL", id: "Member ID" },
+  columns: { site: "Site", name: "Name", peer: "Peer URL", client: "Client URL", id: "Member ID" },
   field: (column: string, place: number) => `${column}, machine ${place}`,
   noId: "not known yet",
   idByToken: "depends on the token",

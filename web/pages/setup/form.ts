@@ -1,7 +1,7 @@
 // The form as it is filled in: by a tutorial, by hand, or from a link. Pure functions; `planSetup` derives
 // the results.
 
-import { isPlacement, placementOf, type Site } from "#core/cluster/sites/placement.ts";
+import { type Site, siteLetter } from "#core/cluster/sites/placement.ts";
 import {
   MACHINE_COUNT_MAX,
   type SetupForm,
@@ -9,7 +9,7 @@ import {
   type SetupMethod,
   TUTORIALS,
 } from "#core/etcd/setup/mod.ts";
-import { machineNamesOf } from "#core/teaching/sizing/model/deployment.ts";
+import { machineNamesOf } from "#core/teaching/sizing/model/machine_names.ts";
 import { tuningIn, tuningQuery } from "../../addresses/setup.ts";
 
 export type TutorialName = keyof typeof TUTORIALS;
@@ -34,9 +34,12 @@ export function resized(form: SetupForm, size: number): SetupForm {
   return { ...form, machines };
 }
 
-/** The tutorial's machines, with the settings of this form: Sizing's advice outlasts a change of preset. */
+/** The tutorial's machines, with the settings and the sites of this form: a design outlasts a change of preset. */
 export function withTutorial(form: SetupForm, name: TutorialName): SetupForm {
-  return { ...TUTORIALS[name], ...tuningIn(tuningQuery(form)) };
+  const tutorial = { ...TUTORIALS[name], ...tuningIn(tuningQuery(form)) };
+  if (!hasSites(form)) return tutorial;
+  const { machines } = resized(tutorial, form.machines.length);
+  return { ...tutorial, machines: inSites(machines, form.machines.map(({ site }) => site)) };
 }
 
 /** The tutorial that this form was filled from; null when one of its fields was changed. */
@@ -57,6 +60,7 @@ export function formToQuery(form: SetupForm): URLSearchParams {
   for (const { name, peerUrl, clientUrl } of form.machines) {
     query.append("m", `${name} ${peerUrl} ${clientUrl}`);
   }
+  if (hasSites(form)) query.set("in", form.machines.map(({ site }) => site).join(" "));
   return query;
 }
 
@@ -72,23 +76,29 @@ export function machinesAt(placed: readonly Site[]): readonly SetupMachine[] {
       name,
       peerUrl: `http://10.0.${site + 1}.${10 + i}:2380`,
       clientUrl: `http://10.0.${site + 1}.${10 + i}:2379`,
+      site: sites[site]!.name,
     }))
   );
 }
 
-/** The sites of machines that are all named like etcd-fra-1; one site otherwise. */
-export function sitesOf({ machines }: SetupForm): readonly Site[] {
-  const names = machines.map(siteLabelOf);
-  const placement = placementOf([...new Set(names)].map((name) => ({
-    name: name.length === 1 ? name.toUpperCase() : name,
-    voters: names.filter((other) => other === name).length,
-  })));
-  return (isPlacement(placement) ? placement : placementOf([machines.length])).sites;
+/** The sites of the form's machines, in the order in which they first appear. */
+export function sitesOf({ machines }: Pick<SetupForm, "machines">): readonly Site[] {
+  const bySite = Map.groupBy(machines, ({ site }) => site ?? siteLetter(0));
+  return [...bySite].map(([name, own]) => ({ name, voters: own.length, learners: 0 }));
 }
 
-/** "fra" for etcd-fra-1; empty for other names. */
-export function siteLabelOf({ name }: SetupMachine): string {
-  return /^etcd-(?<label>.+)-\d+$/.exec(name)?.groups?.label ?? "";
+export function hasSites({ machines }: SetupForm): boolean {
+  return machines.some(({ site }) => site !== undefined);
+}
+
+/** These machines, each in the site at its place in the list. */
+export function inSites(
+  machines: readonly SetupMachine[],
+  sites: readonly (string | undefined)[],
+): SetupMachine[] {
+  return machines.map(({ site: _, ...machine }, at) =>
+    sites[at] === undefined ? machine : { ...machine, site: sites[at] }
+  );
 }
 
 /** Whether any URL of this form needs certificates. */
@@ -111,7 +121,9 @@ export function encrypted(form: SetupForm, wanted: boolean): SetupForm {
 export function nextMachine(machines: readonly SetupMachine[], last: SetupMachine | undefined): SetupMachine {
   if (last === undefined) return FIRST_FORM.machines[0]!;
   // Members on one machine differ by port, members on several machines by address.
-  const isShared = machines.some((other) => other !== last && hostIn(other.peerUrl) === hostIn(last.peerUrl));
+  const isShared = machines.some((other) =>
+    other.peerUrl !== last.peerUrl && hostIn(other.peerUrl) === hostIn(last.peerUrl)
+  );
   const onward = (url: string) => (isShared ? nextPort(url) : nextHost(url));
   let { name, peerUrl, clientUrl } = last;
   for (let tries = 0; tries < machines.length; tries++) {
@@ -122,7 +134,7 @@ export function nextMachine(machines: readonly SetupMachine[], last: SetupMachin
       [peerUrl, clientUrl] = [onward(peerUrl), onward(clientUrl)];
     }
   }
-  return { name, peerUrl, clientUrl };
+  return { ...last, name, peerUrl, clientUrl };
 }
 
 /** The scheme, the host and the port of a URL. An IPv6 address has brackets, and colons between them. */

@@ -21,7 +21,7 @@ export interface OutputFile {
   readonly name: string;
   /** The machine that it belongs to; null for a file shared by all. */
   readonly machine: string | null;
-  /** Where to use it, shown above the file: a machine's address; empty when any machine will do. */
+  /** Where to use it, shown above the file: a machine's address and site; empty when any machine will do. */
   readonly host: string;
   readonly text: string;
 }
@@ -39,7 +39,12 @@ export function filesOf(plan: SetupPlan, kind: OutputKind): readonly OutputFile[
   const whole = (name: string, text: string): OutputFile[] => [{ name, machine: null, host: "", text }];
   const forMachines = (
     fileOf: (machine: SetupPlan["machines"][number]) => Pick<OutputFile, "name" | "text">,
-  ) => plan.machines.map((machine) => ({ ...fileOf(machine), machine: machine.name, host: machine.host }));
+  ) =>
+    plan.machines.map((machine) => ({
+      ...fileOf(machine),
+      machine: machine.name,
+      host: machine.site === null ? machine.host : `${machine.host} (${machine.site})`,
+    }));
   return {
     certificates: () => whole("certificates.sh", plan.certificates ?? ""),
     commands: () =>

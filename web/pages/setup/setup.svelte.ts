@@ -1,7 +1,7 @@
 // The setup page's state: the form, and everything derived from it.
 
 import { createContext } from "svelte";
-import { printPlacement } from "#core/cluster/sites/placement_text.ts";
+import type { Site } from "#core/cluster/sites/placement.ts";
 import {
   planSetup,
   REVIEW_PARTS,
@@ -10,7 +10,9 @@ import {
   type SetupMachine,
   type SetupPlan,
 } from "#core/etcd/setup/mod.ts";
+import { mindsSlowWrites } from "#core/teaching/sizing/model/application.ts";
 import { farSitesOf } from "#core/teaching/sizing/model/deployment.ts";
+import { describe, type Description, statedFor } from "#core/teaching/sizing/model/description.ts";
 import { valuesIn } from "../../addresses/address_form.ts";
 import { tuningIn } from "../../addresses/setup.ts";
 import { queryOf } from "../sizing/link.ts";
@@ -20,14 +22,18 @@ import {
   FIELD_LENGTH_MAX,
   FIRST_FORM,
   formToQuery,
+  hasSites,
+  inSites,
   isEncrypted,
+  resized,
   type TutorialName,
   tutorialOf,
   withTutorial,
 } from "./form.ts";
+import { KeptMachines } from "./kept_machines.ts";
 import { filesOf, kindsOf, type OutputFile, type OutputKind, underlinedTexts } from "./output.ts";
-import { descriptionOf, machinesBySite } from "./sizing_link.ts";
-import { Spread } from "./spread.ts";
+import { askedIn, descriptionOf, machinesBySite } from "./sizing_link.ts";
+import { sitesFor } from "./spread.ts";
 
 export class Setup {
   /** The form as it was filled in. */
@@ -41,7 +47,9 @@ export class Setup {
   #isForProduction = $state(false);
   /** The machine to show the files of; null for all. */
   machine: string | null = $state(null);
-  #spread: Spread | null = null;
+  #kept = new KeptMachines();
+  /** The cluster before the first change of size. Its sites remain available at every size. */
+  #beforeResize: Description | null = null;
 
   readonly description = $derived(descriptionOf(this.typed, this.origin));
   /** The form as it is shown, and as the files have it. */
@@ -51,7 +59,8 @@ export class Setup {
     // Without a description, the distances between the sites are unknown.
     const farSites = this.origin === "" ? [] : farSitesOf(this.description);
     const farMachines = farSites.flatMap((site) => bySite[site]!).map(({ name }) => name);
-    return { ...(getsTls ? encrypted(this.typed, true) : this.typed), farMachines };
+    const acceptsSlowWrites = !mindsSlowWrites(this.description.workload);
+    return { ...(getsTls ? encrypted(this.typed, true) : this.typed), farMachines, acceptsSlowWrites };
   });
   readonly plan: SetupPlan = $derived(planSetup(this.form));
   readonly tutorial: TutorialName | null = $derived(tutorialOf(this.typed));
@@ -75,40 +84,60 @@ export class Setup {
   get query(): URLSearchParams {
     const query = formToQuery(this.typed);
     if (!this.isSchemeChosen) query.set("production", "tls");
+    if (this.#isForProduction) query.set("show", "production");
     if (this.origin !== "") query.set("sizing", this.origin);
     return query;
   }
 
-  /** A visitor who returns from Sizing with the same sites keeps the machines that they have typed. */
+  /** A visitor who returns from Sizing keeps the machines that they have typed, also for another size. */
   open(query: URLSearchParams): void {
-    const { sites, sizing, m, production } = valuesIn(query, SETUP_PARSERS);
-    const isReturn = sizing && sites && printPlacement(sites) === printPlacement(this.description.placement);
-    this.fill(isReturn ? { ...this.typed, ...tuningIn(query) } : formFromQuery(query));
-    if (!isReturn) this.isSchemeChosen = m !== undefined && production === undefined;
+    const { sites, sizing, m, production, show } = valuesIn(query, SETUP_PARSERS);
+    if (sizing && sites && KeptMachines.overlap(this.description.placement.sites, sites.sites)) {
+      this.typed = { ...this.typed, ...tuningIn(query), machines: this.#machinesFor(sites.sites) };
+      this.#beforeResize = null;
+    } else {
+      this.fill(formFromQuery(query));
+      this.isSchemeChosen = m !== undefined && production === undefined;
+    }
     this.origin = sizing ?? "";
+    if (show) this.show("review");
   }
 
   fill(form: SetupForm): void {
     this.typed = form;
-    this.#spread = null;
+    this.#kept = new KeptMachines();
+    this.#beforeResize = null;
     this.machine = null;
   }
 
+  /** A cluster from Sizing keeps its size. */
   fillFrom(name: TutorialName): void {
-    this.fill(withTutorial(this.typed, name));
+    const form = withTutorial(this.typed, name);
+    this.fill(this.origin === "" ? form : resized(form, this.typed.machines.length));
     this.isSchemeChosen = false;
   }
 
   /** @param size 1 to 9. */
   resize(size: number): void {
-    if (!this.#spread?.describes(this.description)) this.#spread = new Spread(this.description);
-    const { machines, description } = this.#spread.resize(this.typed, this.description, size);
-    // A machine that returns may be from before the last change of scheme.
-    const returning = encrypted({ ...this.typed, machines }, isEncrypted(this.typed)).machines;
-    const isKept = (machine: SetupMachine) => this.typed.machines.includes(machine);
-    this.typed = { ...this.typed, machines: machines.map((one, at) => isKept(one) ? one : returning[at]!) };
-    if (this.origin !== "") this.origin = `${queryOf(description.stated, null)}`;
+    this.#beforeResize ??= this.origin === ""
+      ? this.description
+      : describe(statedFor(askedIn(this.origin), this.description.placement.sites));
+    const sites = sitesFor(size, this.#beforeResize);
+    const machines = this.#machinesFor(sites);
+    // A single machine that is left of several sites keeps its own.
+    const isAlone = hasSites(this.typed) && size === 1;
+    this.typed = {
+      ...this.typed,
+      machines: isAlone
+        ? inSites(machines, sites.filter(({ voters }) => voters > 0).map(({ name }) => name))
+        : machines,
+    };
+    if (this.origin !== "") this.origin = `${queryOf(statedFor(this.#beforeResize, sites), null)}`;
+  }
+
+  #machinesFor(after: readonly Site[]): SetupMachine[] {
     this.machine = null;
+    return this.#kept.machinesFor(this.typed, { before: this.description.placement.sites, after });
   }
 
   change(part: Partial<Omit<SetupForm, "machines">>): void {

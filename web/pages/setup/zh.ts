@@ -7,7 +7,7 @@ import { FLOTILLA } from "#core/base/command_name.ts";
 export const setupZh: SetupStrings = {
   title: "运行真实集群",
   sections: {
-    quick: { title: "在本机运行", note: "四条命令即可上手" },
+    quick: { title: "在本机运行", note: "几条命令即可上手" },
     machines: { title: "在自己的机器上", note: "生成每台机器的文件" },
     check: { title: "能启动吗？", note: "检查你现有的配置" },
   },
@@ -21,9 +21,13 @@ export const setupZh: SetupStrings = {
       title: "再加入两个成员",
       text: "另开两个终端，各运行一次。新成员先复制日志，再获得投票权。",
     },
+    designed: {
+      title: "启动方案单里的集群",
+      text: "它在本机运行全部成员，使用方案单里的参数，并模拟站点之间的时延。",
+    },
     write: {
       title: "写入一个键",
-      text: "在第四个终端里运行。`ctl` 的命令与 etcdctl 相同，用 `get hello` 可以读回这个键。",
+      text: "另开一个终端运行。`ctl` 的命令与 etcdctl 相同，用 `get hello` 可以读回这个键。",
     },
     view: {
       title: "在实时视图里观察",
@@ -37,10 +41,12 @@ export const setupZh: SetupStrings = {
   subtitle: "填写下表，即可得到每台机器的命令。同样的参数，既能启动 Flotilla，也能启动 etcd。",
   votersOnly: "这些文件只启动投票成员。学习者要等集群运行后才能加入。",
   load: { full: "这个集群装不下你的负载。", tight: "这个集群只能勉强装下你的负载。" },
-  far: (names) =>
-    `按你在“集群规模”里的描述，${
-      names.join("、")
-    } 离其他成员很远：客户端的端点不含远端成员，领导者落到那里时会触发告警。`,
+  far: (names, areEndpoints) =>
+    `按你在“集群规模”里的描述，${names.join("、")} 离其他成员很远：${
+      areEndpoints
+        ? "脚本不会把领导权交给远端成员。"
+        : "客户端的端点不含远端成员，领导者落到那里时会触发告警。"
+    }`,
   addLearner: "怎样添加成员",
   settings: {
     title: "参数",
@@ -95,7 +101,13 @@ export const setupZh: SetupStrings = {
   dataDir: "数据目录",
 
   machines: "机器",
-  columns: { name: "名字", peer: "peer 地址（成员间通信）", client: "客户端地址", id: "将得到的 ID" },
+  columns: {
+    site: "站点",
+    name: "名字",
+    peer: "peer 地址（成员间通信）",
+    client: "客户端地址",
+    id: "将得到的 ID",
+  },
   field: (column, place) => `${column}，第 ${place} 台`,
   noId: "还不能确定",
   idByToken: "由令牌决定",

@@ -2,7 +2,7 @@
 
 import { createContext } from "svelte";
 import { SvelteSet } from "svelte/reactivity";
-import type { Distance, Site } from "#core/cluster/sites/placement.ts";
+import { type Distance, type Site, siteLetter } from "#core/cluster/sites/placement.ts";
 import {
   distanceIn,
   namesOnlySites,
@@ -21,6 +21,7 @@ import { resultOf } from "#core/teaching/sizing/model/result.ts";
 import { Edits } from "#web/kit/edits.svelte.ts";
 import { linkIn } from "./address_form.ts";
 import { ignoredIn, queryOf, statedIn } from "./link.ts";
+import { NameCorrections } from "./name_corrections.ts";
 import { isRoundTripField, type PlacementField, withoutEdit, withRoundTrip } from "./refusals.ts";
 import { comparedWith, type Said, saidOf, statedOf } from "./said.ts";
 
@@ -51,6 +52,7 @@ export class Sizing {
   readonly edits = new Edits<Said>(() => this.said);
   /** The page begins with three zones, and bare counts stay in zones. No other assumed distance outlasts its text. */
   #distanceOfCounts: Distance | null = "zones";
+  readonly #corrections = new NameCorrections();
 
   /** The placement as typed, or the sites to choose among. */
   readonly asked = $derived(describe(statedOf(this.said)));
@@ -104,8 +106,13 @@ export class Sizing {
     }
     this.change({ showsSizes: false });
     if (sites === null) return;
-    const distance = COUNTS_ALONE.test(text) && !choosesCounts ? this.#distanceOfCounts : distanceIn(text);
-    this.change({ sites, choosesCounts, distance, guesses: new Map() });
+    // The order of names must not make one of them far.
+    const areNamed = choosesCounts || sites.some(({ name }, index) => name !== siteLetter(index));
+    const distance = COUNTS_ALONE.test(text) && !choosesCounts
+      ? this.#distanceOfCounts
+      : distanceIn(text) ?? (areNamed ? "zones" : null);
+    const roundTrips = this.#corrections.roundTripsFor(sites, this.said);
+    this.change({ sites, choosesCounts, distance, roundTrips, guesses: new Map() });
     // The choice depends on the distances, so their fields open by themselves.
     if (choosesCounts && sites.length > 1) this.edited ??= "roundTrips";
   }

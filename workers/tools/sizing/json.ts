@@ -3,6 +3,7 @@
 import { sitePairs, voterCountOf } from "#core/cluster/sites/placement.ts";
 import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { majorityOf, toleratedFailures } from "#core/member/raft/quorum.ts";
+import { changesOf } from "#core/teaching/sizing/answers/changes.ts";
 import type { AnswerStrings } from "#core/teaching/sizing/answers/en.ts";
 import { noticesFor } from "#core/teaching/sizing/answers/notices.ts";
 import type { SheetText } from "#core/teaching/sizing/answers/sheet_en.ts";
@@ -33,7 +34,7 @@ export function sizesJson() {
 
 export function resultJson(result: SizingResult, { answers }: SheetText) {
   const { asked, description, needs } = result;
-  const notices = noticesFor(asked, answers);
+  const notices = [changesOf(asked, answers) ?? [], noticesFor(asked, answers)].flat();
   if (result.kind === "impossible") {
     return {
       placement: null,

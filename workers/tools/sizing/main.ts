@@ -67,11 +67,15 @@ second site, and 2,1L+2+1 has one in the first. The limits are 9 members and 5 s
       value: "LIST",
       help: "round trips in ms, such as A-B=2,A-C=30,B-C=30,local=0.5; local is inside a site. " +
         "One value is for all pairs: a number, zones (2) or regions (70); it does not spread the members. " +
-        "Unless given, local is 0.5, A-B is 2 and all others are 30, or as near to that as the given ones allow",
+        "Unless given, local is 0.5, A-B is 2 and all others are 30, or as near to that as the given ones allow; " +
+        "with --choose and none given, all are 2",
     },
     leader: { value: "SITE", help: "the site of the leader before any failure (default: the first)" },
     fsync: { value: "TIME", help: "the disk's typical fsync time, such as 4ms (default: 1ms)" },
-    workload: { value: "PRESET", help: "assume the keys and writes of kubernetes, patroni or discovery" },
+    workload: {
+      value: "PRESET",
+      help: "assume the load of kubernetes, patroni or discovery, and answer for that application",
+    },
     scale: { value: "N", help: "with --workload: Kubernetes nodes, Patroni clusters or service instances" },
     keys: { value: "N", help: "number of keys, or of Kubernetes objects (default: 100k)" },
     "db-size": {

@@ -3,7 +3,7 @@
 import { noticesFor } from "#core/teaching/sizing/answers/notices.ts";
 import { sheetOf } from "#core/teaching/sizing/answers/sheet.ts";
 import type { SheetText } from "#core/teaching/sizing/answers/sheet_en.ts";
-import { sheetAsText } from "#core/teaching/sizing/answers/sheet_text.ts";
+import { sheetAsText, type TextRow } from "#core/teaching/sizing/answers/sheet_text.ts";
 import { refusalOf } from "#core/teaching/sizing/answers/shortfall.ts";
 import type { SizingResult } from "#core/teaching/sizing/model/result.ts";
 import { tableLines, widthOf } from "../cli/columns.ts";
@@ -34,9 +34,14 @@ export function resultReport(
   }
   const sheet = sheetOf(result, text);
   // Two flags share a line, so that the sheet fits a terminal of 40 rows.
-  const code = (lines: string) => lines.replace(/^(.*)\n(.*)$/gm, "$1 $2").replace(/^/gm, "  ");
+  const code = (lines: string) => lines.replace(/^(--.*)\n(--.*)$/gm, "$1 $2").replace(/^/gm, "  ");
   const report = [
-    sheetAsText(sheet, text, { paragraph, heading, code, table: (cells) => tableText(cells, paint) }),
+    sheetAsText(sheet, text, {
+      paragraph,
+      heading,
+      code,
+      table: (cells) => tableText(cells, { paint, columns }),
+    }),
     hasDetails
       ? descriptionReport(result.description, text.answers, paint)
       : paint.faint(paragraph(text.answers.moreDetails)),
@@ -50,13 +55,17 @@ export function resultReport(
 }
 
 /** "all writes stop" spans the columns, so it must not widen the first of them. */
-function tableText(rows: readonly (readonly string[])[], paint: Paint): string {
-  const columnCount = rows[0]!.length;
-  const stops = (row: readonly string[]) => row.length < columnCount;
+function tableText(rows: readonly TextRow[], { paint, columns }: Pick<Style, "paint" | "columns">): string {
+  const columnCount = rows[0]!.cells.length;
+  const stops = ({ cells }: TextRow) => cells.length < columnCount;
   const figures = tableLines(
-    rows.map((row) => stops(row) ? new Array<string>(columnCount - 1).fill("") : row.slice(1)),
+    rows.map((row) => stops(row) ? new Array<string>(columnCount - 1).fill("") : row.cells.slice(1)),
   );
-  const lines = tableLines(rows.map((row, at) => [row[0]!, stops(row) ? row[1]! : figures[at]!]));
+  const plain = tableLines(rows.map((row, at) => [row.cells[0]!, stops(row) ? row.cells[1]! : figures[at]!]));
+  const wide = tableLines(rows.map(({ effect }, at) => [plain[at]!, effect ?? ""]));
+  // In a narrow terminal, each effect goes beneath its row.
+  const narrow = rows.map(({ effect }, at) => at > 0 && effect ? `${plain[at]}\n  → ${effect}` : plain[at]!);
+  const lines = wide.every((line) => widthOf(line) <= columns) ? wide : narrow;
   return lines.map((line, at) => at === 0 ? paint.faint(line) : stops(rows[at]!) ? paint.strong(line) : line)
     .join("\n");
 }

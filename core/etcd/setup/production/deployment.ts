@@ -81,7 +81,7 @@ function machineOf(machine: SetupMachine): DeploymentMachine[] {
   const metricsPort = Math.max(peer.port, client.port) + 1;
   if (metricsPort > 65_535 || peer.port === 0 || client.port === 0) return [];
   return [{
-    name: machine.name,
+    ...machine,
     peerUrl: peer.url,
     clientUrl: client.url,
     host: hostOf(machine),

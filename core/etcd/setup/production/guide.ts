@@ -13,7 +13,7 @@ import type { ReviewWords } from "./words_en.ts";
 /** An instruction and its commands; false if the deployment omits that feature. */
 type Step = readonly [sentence: string, ...commands: readonly string[]] | false;
 
-export function guideText(deployment: Deployment, words: ReviewWords): string {
+export function guideText(deployment: Deployment, words: ReviewWords, note: string | null): string {
   const { guide } = words;
   const { parts, isEncrypted, machines, form } = deployment;
   const timers = timersOf(deployment);
@@ -34,6 +34,8 @@ export function guideText(deployment: Deployment, words: ReviewWords): string {
   return [
     `# ${guide.title(form.release)}\n\n${guide.opening}\n${isEncrypted ? "" : `\n${guide.plain}\n`}`,
     endOfSupport === undefined ? "" : `**${endOfSupport}**\n`,
+    note === null ? "" : `**${note}**\n`,
+    machineTable(deployment, words),
     section(guide.firstStart, [
       [guide.programs(form.release)],
       [guide.ports({ peer: ports("peer"), client: ports("client") })],
@@ -57,6 +59,17 @@ export function guideText(deployment: Deployment, words: ReviewWords): string {
     `## ${guide.changes}\n\n${guide.howToChange}\n\n${guide.howToUpgrade}\n`,
     form.farMachines?.length ? `${guide.keepNear(form.farMachines.join(", "))}\n` : "",
   ].filter((text) => text !== "").join("\n");
+}
+
+/** Empty for a cluster in one site. */
+function machineTable({ machines }: Deployment, { guide }: ReviewWords): string {
+  if (machines.every(({ site }) => site === undefined)) return "";
+  const rows = [
+    guide.machineColumns,
+    ["-", "-", "-"],
+    ...machines.map(({ name, site, host }) => [name, site, host]),
+  ];
+  return rows.map((cells) => `| ${cells.join(" | ")} |\n`).join("");
 }
 
 export function runbook(printed: PrintedProcedure, words: ProcedureWords): string {

@@ -1,5 +1,6 @@
 // Generates the Prometheus scrape configuration and alert rules, and a Grafana dashboard.
 
+import { avoidedMachinesOf } from "../form.ts";
 import { type Alert, type AlertName, alertsOf, ETCD, NODE, percentile99, ruleText } from "./alerts.ts";
 import { type Draft, lines } from "./draft.ts";
 import { addressOf, type Deployment, type DeploymentMachine } from "./deployment.ts";
@@ -45,8 +46,8 @@ function scrape({ machines, parts }: Deployment): string {
 }
 
 function rules(deployment: Deployment, words: ReviewWords): string {
-  const { timeouts, farMachines } = deployment.form;
-  const alerts = Object.entries(alertsOf(timeouts, farMachines)) as [AlertName, Alert][];
+  const { form } = deployment;
+  const alerts = Object.entries(alertsOf(form.timeouts, avoidedMachinesOf(form))) as [AlertName, Alert][];
   const wanted = alerts.filter(([, { isFor }]) => isFor?.(deployment) ?? true);
   return lines(
     "groups:",

@@ -26,8 +26,11 @@ export type Review =
   | { readonly kind: "files"; readonly files: readonly ReviewFile[] }
   | { readonly kind: "obstacle"; readonly obstacle: Obstacle };
 
-/** @param language of the README, the opening comments and the alerts. The files do the same in both. */
-export function reviewOf(form: SetupForm, language: Language): Review {
+/**
+ * @param language of the README, the opening comments and the alerts. The files do the same in both.
+ * @param note for the top of the README: where the settings depart from what was asked for.
+ */
+export function reviewOf(form: SetupForm, language: Language, note: string | null = null): Review {
   const deployment = validateDeployment(form, planSetup(form).warnings);
   if (typeof deployment === "string") return { kind: "obstacle", obstacle: deployment };
   const words = language === "en" ? WORDS_EN : WORDS_ZH;
@@ -45,7 +48,7 @@ export function reviewOf(form: SetupForm, language: Language): Review {
     isExecutable: false,
   };
   const files = [
-    { path: "README.md", text: guideText(deployment, words), isExecutable: false },
+    { path: "README.md", text: guideText(deployment, words, note), isExecutable: false },
     ...drafts.map((draft) => fileOf(draft, words)),
     ...(deployment.parts.has("dashboard") ? [dashboard] : []),
   ];

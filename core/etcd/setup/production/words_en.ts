@@ -21,6 +21,7 @@ export const WORDS_EN = {
       "`all/` goes to every machine, and `machines/NAME/` only to that one. Run commands that start with `./` in this folder, on a machine outside the cluster. Run the others on the members, as root. Each file starts with its purpose and what happens without it. This README lists the steps in order, and is not installed on any machine.",
     plain: "**Without TLS, anyone who can reach these ports can read, change and delete everything.**",
     support: SUPPORT_EN,
+    machineColumns: ["Machine", "Site", "Address"],
     firstStart: "Bootstrap the cluster",
     programs: (release: SetupRelease) =>
       `On each machine, install the latest patch release of ${TOOLS[release]} in \`/usr/local/bin\`. ` +

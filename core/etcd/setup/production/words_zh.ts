@@ -21,6 +21,7 @@ export const WORDS_ZH: ReviewWords = {
       "`all/` 放到每台机器，`machines/NAME/` 只放到对应的那一台。以 `./` 开头的命令在本目录运行，请用一台不是成员的机器；其余命令在成员的机器上以 root 运行。每个文件开头都写明了为什么需要它、不用它会怎样。本文件说明各步骤的顺序，机器上不需要它。",
     plain: "**不用 TLS 时，只要能连上这些端口，就能读取、修改和删除全部数据。**",
     support: SUPPORT_ZH,
+    machineColumns: ["机器", "站点", "地址"],
     firstStart: "首次启动",
     programs: (release) =>
       `在每台机器上，把 ${

@@ -11,6 +11,11 @@ export interface Fact {
   readonly flags?: readonly string[];
 }
 
+/** A fact with a line to copy. */
+export interface Section extends Fact {
+  readonly code: string;
+}
+
 export interface SizingAnswer extends Fact {
   /** A few words to show beside the question. */
   readonly short: string;

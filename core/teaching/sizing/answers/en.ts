@@ -23,6 +23,19 @@ function time(seconds: number, digits = 2): string {
   return `${printCount(rounded(seconds / length, digits))} ${unit}`;
 }
 
+function history({ retention }: Pick<Workload, "retention">): string {
+  if (retention === "none") return "no compaction";
+  if (typeof retention === "object") return `${counted(retention.revisions, "revision")} of history`;
+  return `${time(retention === "kubernetes" ? 300 : retention, 3)} of history`;
+}
+
+/** What was asked for, what is advised, and the peak that decides. */
+interface Change {
+  readonly from: string;
+  readonly to: string;
+  readonly peak: string;
+}
+
 export const ANSWER_EN = {
   tolerance: TOLERANCE_EN,
   time,
@@ -69,13 +82,16 @@ export const ANSWER_EN = {
     workload: ({ preset, scale, keys, valueBytes, writesPerSecond, retention }: Workload) => [
       ...(preset === "general" ? [] : [counted(scale, SCALES[preset])]),
       `${counted(keys, "key")} of ${printBytes(valueBytes, 3)}`,
-      `${counted(writesPerSecond, "write")}/s, ` +
-      (retention === "none"
-        ? "no compaction"
-        : typeof retention === "object"
-        ? `${counted(retention.revisions, "revision")} of history`
-        : `${time(retention === "kubernetes" ? 300 : retention, 3)} of history`),
+      `${counted(writesPerSecond, "write")}/s, ${history({ retention })}`,
     ],
+    history,
+  },
+  changes: {
+    history: ({ from, to, peak }: Change) =>
+      `This plan keeps ${to}. You asked for ${from}, which would need ${peak}.`,
+    compaction: (to: string) => `This plan keeps ${to}. You asked for no compaction, which fills any quota.`,
+    quota: ({ from, to, peak }: Change) =>
+      `This plan’s quota is ${to}. You asked for ${from}, but a peak of ${peak} needs twice its size.`,
   },
   guesses: {
     provided: (conditions: readonly string[], sentence: string) =>
@@ -280,6 +296,10 @@ export const ANSWER_EN = {
       title: `It is tight: ${peak} of the ${quota} quota.`,
       short: "Tight",
     }),
+    exceeds: (range: string, quota: string) => ({
+      title: `It does not fit at its highest estimate: ${range}, and the quota is ${quota}.`,
+      short: "Not at its peak",
+    }),
     full: (after: string, quota: string) => ({
       title: `It fills the ${quota} quota in about ${after}, and writes stop.`,
       short: `Full in ${after}`,
@@ -325,6 +345,7 @@ export const ANSWER_EN = {
     thenPeaks: (size: string) => `With these flags, the database settles at about ${size}.`,
     headroom: "A quota of at least twice the peak leaves room for bursts.",
     quotaEnough: "The quota is large enough.",
+    smallQuota: (quota: string) => `A quota of ${quota} is plenty, and allows a smaller machine.`,
     storeLess: "Store less, or split the data between clusters.",
     splitEvents: "Move Events to an etcd of their own, and delete unused objects.",
     atLimit: "Keep these settings, and watch the size.",
@@ -349,7 +370,10 @@ export const ANSWER_EN = {
     }),
     machine: ({ cores, memoryGib }: Machine) => `Start with ${cores} cores and ${memoryGib} GiB of memory.`,
     beyondExamples: (gib: number) => `This needs more than the ${gib} GiB of etcd’s largest example machine.`,
-    loadClass: ({ loadClass }: Machine) => `The load is “${loadClass}” in etcd’s terms.`,
+    tinyLoad:
+      "The load is far below etcd’s smallest example, which has 8 GiB. The memory is at least twice the quota, so raise them together.",
+    loadClass: (loadClass: Exclude<Machine["loadClass"], "tiny">) =>
+      `The load is “${loadClass}” in etcd’s terms.`,
     moreData: (mb: number) =>
       `The cores follow etcd’s example for this many requests and clients. That example stores at most ${
         printCount(mb)

@@ -89,6 +89,13 @@ function verdictOf(
       isBad: true,
     };
   }
+  if (range !== null && range.max >= workload.quotaBytes) {
+    return {
+      ...words.exceeds(peak, quota),
+      text: words.typical(printBytes(capacity.peakBytes)),
+      isBad: true,
+    };
+  }
   const isCompacted = workload.retention !== "none";
   return {
     ...(verdict === "tight" ? words.tight(peak, quota) : words.fits(peak, quota, isCompacted)),
@@ -116,6 +123,11 @@ function settingsFact(
   const mayBeOff = workload.retention === "none" || statedValue(stated, "retention") === null;
   const history = typeof retention === "number" && (isChanged || mayBeOff) ? time(retention, 3) : null;
   const isTight = capacity.verdict === "tight";
+  const quotaSentence = quotaBytes < workload.quotaBytes
+    ? words.smallQuota(printBytes(quotaBytes, 3))
+    : isRaised
+    ? words.headroom
+    : words.quotaEnough;
   const snapshotCount = advised.snapshotCount === workload.snapshotCount ? null : advised.snapshotCount;
   const kept = snapshotCount !== null ? words.shortenLog : isTight ? words.atLimit : null;
   return {
@@ -125,7 +137,7 @@ function settingsFact(
     text: sentences([
       retention === "kubernetes" ? words.apiServerCompacts : mayBeOff && words.offByDefault,
       (isChanged || isRaised) && words.thenPeaks(printBytes(capacity.peakBytes)),
-      ...(isTight ? [words.noHeadroom, split] : [isRaised ? words.headroom : words.quotaEnough]),
+      ...(isTight ? [words.noHeadroom, split] : [quotaSentence]),
       quotaBytes > ADVISED_QUOTA_BYTES_MAX && words.overAdvised,
       snapshotCount !== null && words.raftLog(snapshotCount),
     ]),
@@ -158,10 +170,10 @@ function machineFacts(
       title: machine.memoryGib > EXAMPLE_MEMORY_GIB_MAX
         ? words.beyondExamples(EXAMPLE_MEMORY_GIB_MAX)
         : words.machine(machine),
-      text: sentences([
+      text: machine.loadClass === "tiny" ? words.tinyLoad : sentences([
         capacityOf(workload).liveBytes > exampleBytes
           ? words.moreData(exampleBytes / 1e6)
-          : words.loadClass(machine),
+          : words.loadClass(machine.loadClass),
         words.machineRule,
       ]),
     },

@@ -7,6 +7,7 @@ import { neededBytesOf } from "../model/capacity.ts";
 import { type Description, type FieldName, statedValue } from "../model/description.ts";
 import { footprintOf } from "../model/footprint.ts";
 import { assumedRoundTripsMs } from "../model/guesses.ts";
+import { machineFor } from "../model/hardware.ts";
 import { printBytes } from "../model/quantities.ts";
 import { implausiblePair } from "../model/round_trips.ts";
 import { namesSeveralPlaces } from "../model/site_names.ts";
@@ -22,18 +23,44 @@ import {
 
 type Words = AnswerStrings["notices"];
 
+/** A notice that changes no decision: it only says that an input has no effect, or how it was used. */
+interface Remark {
+  readonly remark: string;
+}
+type Finding = string | Remark | false;
+
 /** @param question only those that concern this answer. */
 export function noticesFor(
   description: Description,
-  { notices: words }: AnswerStrings,
+  text: AnswerStrings,
   question?: keyof AnswerStrings["questions"],
 ): string[] {
-  const notices = {
+  const findings = findingsOf(description, text);
+  return (question ? findings[question] : Object.values(findings).flat()).filter((one) => one !== false)
+    .map((one) => typeof one === "string" ? one : one.remark);
+}
+
+/** The same notices, as those that can change a decision, and the rest. */
+export function noticesByWeight(
+  description: Description,
+  text: AnswerStrings,
+): { readonly decisive: string[]; readonly remarks: string[] } {
+  const findings = Object.values(findingsOf(description, text)).flat();
+  return {
+    decisive: findings.filter((one) => typeof one === "string"),
+    remarks: findings.filter((one) => typeof one === "object").map(({ remark }) => remark),
+  };
+}
+
+function findingsOf(
+  description: Description,
+  { notices: words }: AnswerStrings,
+): Record<keyof AnswerStrings["questions"], Finding[]> {
+  return {
     survive: placementNotices(description, words),
     fast: speedNotices(description, words),
     fit: workloadNotices(description, words),
   };
-  return (question ? notices[question] : Object.values(notices).flat()).filter((notice) => notice !== false);
 }
 
 function placementNotices(description: Description, words: Words) {
@@ -59,9 +86,9 @@ function placementNotices(description: Description, words: Words) {
     words.farThirdSite(sites[2]!.name, placement.roundTripsMs[0]![2]!),
     sites.length === 1 && !isMeantToSpread(description) && (roundTrips.has("0-1") || isAllOverridden) &&
     words.noOtherSite,
-    sites.length > 1 && isAllOverridden && words.everyPairNamed,
-    isOnePerSite && !stated.choosesCounts && roundTrips.has("local") && words.noNeighbour,
-    sites.length === 1 && statedValue(stated, "leader") !== null && words.onlySite,
+    sites.length > 1 && isAllOverridden && { remark: words.everyPairNamed },
+    isOnePerSite && !stated.choosesCounts && roundTrips.has("local") && { remark: words.noNeighbour },
+    sites.length === 1 && statedValue(stated, "leader") !== null && { remark: words.onlySite },
     memberCountOf(placement) - voterCountOf(placement) > 1 && words.learners,
   ];
 }
@@ -70,7 +97,7 @@ function speedNotices(description: Description, words: Words) {
   const { stated, disk, uptime } = description;
   return [
     misreadFsync(description, words),
-    disk === null && statedValue(stated, "disk") !== null && words.diskOverridden,
+    disk === null && statedValue(stated, "disk") !== null && { remark: words.diskOverridden },
     (statedValue(stated, "up") ?? 0) > uptime.site && words.uptimeCapped,
   ];
 }
@@ -79,6 +106,10 @@ function workloadNotices(description: Description, words: Words) {
   const { stated, workload } = description;
   const advised = advisedWorkload(description);
   const withLongLog = { ...advised, release: OLDER_RELEASE, snapshotCount: workload.snapshotCount };
+  const longLogBytes = footprintOf(withLongLog).memoryBytes.max;
+  const shortLogBytes = footprintOf({ ...advised, release: OLDER_RELEASE }).memoryBytes.max;
+  const needsLargerMachine =
+    machineFor(advised, longLogBytes).memoryGib > machineFor(advised, shortLogBytes).memoryGib;
   const has = (name: FieldName) => statedValue(stated, name) !== null;
   const todayBytes = statedValue(stated, "db-size");
   const support = words.support[workload.release];
@@ -86,18 +117,18 @@ function workloadNotices(description: Description, words: Words) {
   const estimatedBytes = neededBytesOf({ ...workload, todayBytes: 0 });
   return [
     support !== undefined && support,
-    !has("release") && advised.snapshotCount !== workload.snapshotCount &&
-    words.olderRelease(OLDER_RELEASE, printBytes(footprintOf(withLongLog).memoryBytes.max)),
+    !has("release") && advised.snapshotCount !== workload.snapshotCount && needsLargerMachine &&
+    words.olderRelease(OLDER_RELEASE, printBytes(longLogBytes)),
     has("scale") && workload.preset === "general" && words.scaleWithoutPreset,
     has("scale") && has("keys") && has("writes") && ["patroni", "discovery"].includes(workload.preset) &&
-    words.scaleOverridden,
+    { remark: words.scaleOverridden },
     workload.todayBytes !== undefined &&
     (workload.todayBytes > estimatedBytes
       ? words.sizeAboveEstimate(printBytes(estimatedBytes))
-      : words.sizeWillGrow),
+      : { remark: words.sizeWillGrow }),
     todayBytes !== null && areKeysDerived &&
     neededBytesOf({ ...workload, retention: "kubernetes" }) > 1.1 * todayBytes && words.sizeTooSmall,
     misreadRetention(description, words),
-    has("retention") && totalWritesPerSecond(workload) === 0 && words.noHistory,
+    has("retention") && totalWritesPerSecond(workload) === 0 && { remark: words.noHistory },
   ];
 }

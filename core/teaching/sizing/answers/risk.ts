@@ -3,6 +3,8 @@
 import { voterCountOf } from "#core/cluster/sites/placement.ts";
 import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { quorumOf } from "../losses.ts";
+import { heaviestOf } from "../model/advice.ts";
+import { capacityOf } from "../model/capacity.ts";
 import { writeLatencyMs } from "../model/client_view.ts";
 import { fastestSiteOf } from "../model/deployment.ts";
 import { usualWriteMs } from "../model/needs.ts";
@@ -10,6 +12,7 @@ import { printMs } from "../model/quantities.ts";
 import type { Recommendation } from "../model/result.ts";
 import type { Fact } from "./answer.ts";
 import { fitAnswer } from "./fit.ts";
+import { applicationRisk } from "./losses.ts";
 import type { SheetText } from "./sheet_en.ts";
 import { closestOf } from "./shortfall.ts";
 import { distanceGuess, rateFact } from "./speed.ts";
@@ -31,16 +34,21 @@ export function riskOf(result: Recommendation, text: SheetText): Fact {
       return withAlert(words.missed, remedy);
     }
     case "database": {
-      const { workload, capacity } = result.advice;
+      const { workload } = result.advice;
+      const isFull = capacityOf(heaviestOf({ ...description, workload })).verdict === "full";
       const verdict = fitAnswer({ ...description, workload }, answers).title;
       const split = workload.preset === "kubernetes" ? answers.fit.splitEvents : answers.fit.storeLess;
-      return withAlert(capacity.verdict === "full" ? words.full : words.tight, verdict, split);
+      return withAlert(isFull ? words.full : words.tight, verdict, split);
     }
     case "disk":
       return withAlert(words.disk(description.fsyncMs), answers.speed.disk.slow(description.fsyncMs).text);
     case "rate": {
       const { title, text: reason } = rateFact(description, answers);
       return withAlert(words.rate, title, reason);
+    }
+    case "application": {
+      const { title, text: remedy } = applicationRisk(result.worstLoss!, description, text);
+      return withAlert(title, remedy);
     }
     case "far-leader": {
       const site = fastestSiteOf(description);

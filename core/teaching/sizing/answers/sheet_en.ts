@@ -3,10 +3,12 @@
 import { listed } from "#core/base/language.ts";
 import { memberCountOf, type Site } from "#core/cluster/sites/placement.ts";
 import type { Machine } from "../model/hardware.ts";
+import { APPLICATIONS_EN } from "./applications_en.ts";
 import { type AnswerStrings, COUNTS } from "./en.ts";
 
 const counted = (count: number, noun: string) => `${COUNTS[count]} ${noun}${count === 1 ? "" : "s"}`;
 const capitalised = (text: string) => text[0]!.toUpperCase() + text.slice(1);
+const uncapitalised = (text: string) => text[0]!.toLowerCase() + text.slice(1);
 
 function membersIn({ voters, learners }: Site): string {
   const learning = `${learners} ${learners === 1 ? "learner" : "learners"}`;
@@ -56,6 +58,8 @@ export const SHEET_EN = {
     atBest: (name: string, shortfall: string) => `The closest of that size is ${name}: ${shortfall}.`,
     restart: (name: string, usualMs: string, slowMs: string) =>
       `With ${name}, a near follower’s restart would slow writes from ${usualMs} to ${slowMs} ms.`,
+    restartOverLimit: (name: string, slowMs: string, wantedMs: number) =>
+      `With ${name}, a write can take ${slowMs} ms while a follower restarts, and you allow ${wantedMs} ms.`,
     tolerance: (size: number, tolerated: number) =>
       `${capitalised(COUNTS[size - 2]!)} survive ${counted(tolerated - 1, "failure")}. ${
         capitalised(COUNTS[size]!)
@@ -66,7 +70,11 @@ export const SHEET_EN = {
     slowestWrite: "The slowest write",
     restartWrite: "A write during that restart",
   },
-  writeFrom: (site: string | null) => site === null ? "Write (ms)" : `From ${site} (ms)`,
+  caption: "Time of a write, in ms",
+  writeFrom: (site: string | null) => site === null ? "Write (ms)" : `From ${site}`,
+  rerouted: "rerouted",
+  slower: "slower writes",
+  applications: APPLICATIONS_EN,
   pause: "Pause",
   allStop: "all writes stop",
   losses: {
@@ -90,7 +98,14 @@ export const SHEET_EN = {
   needsFlags: "Without these flags, the database fills up.",
   machines: ({ cores, memoryGib }: Machine, disk: string) =>
     `Each machine: ${cores} cores, ${memoryGib} GiB of memory, and ${disk} or more of SSD.`,
-  endpoints: "Endpoints for clients",
+  endpoints: {
+    general: "Endpoints for clients",
+    kubernetes: "Endpoints for the API servers",
+    patroni: "Endpoints for patroni.yml",
+    discovery: "Endpoints for etcd’s Go client",
+  },
+  machineSites: (sites: readonly (readonly [site: string, machines: readonly string[]])[]) =>
+    `${sites.map(([site, machines]) => `${site}: ${machines.join(", ")}`).join("; ")}.`,
   nearEndpoints: (count: number) =>
     `Give clients only the ${count === 1 ? "near member" : `${COUNTS[count]} near members`}`,
   noLearners: "Learners serve no writes, so leave them out.",
@@ -103,6 +118,10 @@ export const SHEET_EN = {
     tight: "the database has little room to grow",
     disk: (ms: number) => `an fsync of ${ms} ms is too slow`,
     rate: "the write rate is out of reach",
+    anyMember: "Any member",
+    harm: (loss: string, effect: string) => `if you lose ${uncapitalised(loss)}, ${effect}`,
+    pause: (loss: string, seconds: number) =>
+      `losing ${uncapitalised(loss)} pauses writes for up to ${seconds} s`,
     farLeader: (
       { farSites, site, slowMs, usualMs }: {
         farSites: readonly string[];
@@ -122,8 +141,7 @@ export const SHEET_EN = {
   },
   proof: {
     title: "Prove it on your machine",
-    text:
-      "This starts the members, causes each loss and times single writes. It does not test your load. Add `--etcd PATH` to run your own etcd.",
+    text: "This times each loss, without your load. Add `--etcd PATH` to use your etcd.",
   },
   predicted: (releases: readonly string[]) =>
     `Predicted for an idle cluster on etcd ${listed(releases, "or")}.`,
@@ -131,7 +149,16 @@ export const SHEET_EN = {
     all: (parts: readonly string[]) => `Assumed: ${parts.join("; ")}.`,
     goal: (goal: string) => `it must survive losing ${goal}`,
     leader: (site: string) => `the leader is in ${site}`,
-    load: (lines: readonly string[]) => lines.join(", "),
+    ttl: (seconds: number) => `leases last ${seconds} s`,
+  },
+  workload: {
+    all: (parts: readonly string[], assumed: "all" | "some" | null) =>
+      `${assumed === "all" ? "Assumed load" : assumed === "some" ? "Load, partly assumed" : "Load"}: ${
+        parts.join(", ")
+      }.`,
+    upTo: (keys: string) => `up to ${keys}`,
+    keySize: (size: string) => `key size ${size}`,
+    today: (size: string) => `${size} today`,
   },
 };
 

@@ -2,6 +2,7 @@
 
 import { listed } from "#core/base/language.ts";
 import { memberCountOf, type Site } from "#core/cluster/sites/placement.ts";
+import { APPLICATIONS_ZH } from "./applications_zh.ts";
 import type { SheetStrings } from "./sheet_en.ts";
 import { spelledCount } from "./zh.ts";
 
@@ -9,6 +10,9 @@ function membersIn({ name, voters, learners }: Site): string {
   const parts = [voters > 0 && `${voters} 个`, learners > 0 && `${learners} 个学习者`].filter(Boolean);
   return `${name} 放 ${parts.join("加 ")}`;
 }
+
+/** 汉字与西文之间留一个空格。 */
+const spaced = (text: string) => text.replace(/^(?=\w)/, " ");
 
 export const SHEET_ZH: SheetStrings = {
   load: (workload) => `etcd 的负载：${workload}`,
@@ -45,6 +49,8 @@ export const SHEET_ZH: SheetStrings = {
     atBest: (name, shortfall) => `这个规模里最接近的是 ${name}：${shortfall}。`,
     restart: (name, usualMs, slowMs) =>
       `用 ${name} 时，近处的一个跟随者重启，写入就会从 ${usualMs} ms 变为 ${slowMs} ms。`,
+    restartOverLimit: (name, slowMs, wantedMs) =>
+      `用 ${name} 时，跟随者重启期间写入可能需要 ${slowMs} ms，而你的上限是 ${wantedMs} ms。`,
     tolerance: (size, tolerated) =>
       `${spelledCount(size - 2)}成员能容忍${spelledCount(tolerated - 1)}故障，${spelledCount(size)}能容忍${
         spelledCount(tolerated)
@@ -54,7 +60,11 @@ export const SHEET_ZH: SheetStrings = {
     slowestWrite: "最慢的写入",
     restartWrite: "重启期间的一次写入",
   },
-  writeFrom: (site) => site === null ? "写入 (ms)" : `从 ${site} 写入 (ms)`,
+  caption: "一次写入的耗时 (ms)",
+  writeFrom: (site) => site === null ? "写入 (ms)" : `从 ${site}`,
+  rerouted: "绕行",
+  slower: "写入变慢",
+  applications: APPLICATIONS_ZH,
   pause: "停顿",
   allStop: "写入全部停止",
   losses: {
@@ -74,7 +84,14 @@ export const SHEET_ZH: SheetStrings = {
   needsFlags: "不用这些参数，数据库会写满。",
   machines: ({ cores, memoryGib }, disk) =>
     `每台机器：${cores} 核，${memoryGib} GiB 内存，至少 ${disk} 的 SSD。`,
-  endpoints: "客户端使用的端点",
+  endpoints: {
+    general: "客户端使用的端点",
+    kubernetes: "API server 使用的端点",
+    patroni: "写入 patroni.yml 的端点",
+    discovery: "etcd Go 客户端使用的端点",
+  },
+  machineSites: (sites) =>
+    `${sites.map(([site, machines]) => `${site}：${machines.join("、")}`).join("；")}。`,
   nearEndpoints: (count) => `只把近处的${spelledCount(count)}成员交给客户端`,
   noLearners: "学习者不处理写入，所以不要列入。",
   risk: (risk) => `主要风险：${risk}`,
@@ -86,6 +103,9 @@ export const SHEET_ZH: SheetStrings = {
     tight: "数据库的增长余地很小",
     disk: (ms) => `每次 fsync ${ms} ms，磁盘太慢`,
     rate: "达不到写入速率",
+    anyMember: "任意一个成员",
+    harm: (loss, effect) => `如果失去${spaced(loss)}，${effect}`,
+    pause: (loss, seconds) => `失去${spaced(loss)}会让写入最多停顿 ${seconds} 秒`,
     farLeader: ({ farSites, site, slowMs, usualMs }) => ({
       title: `选举可能让领导者落到 ${listed(farSites, "或", "、")}`,
       text: `那时从 ${site} 写入${
@@ -98,14 +118,22 @@ export const SHEET_ZH: SheetStrings = {
   },
   proof: {
     title: "在本机验证",
-    text:
-      "这条命令会启动这些成员，制造每种故障，并测量单次写入。它不测试你的负载。加上 `--etcd PATH` 可改用你自己的 etcd。",
+    text: "实测每种故障，但不施加你的负载。加上 `--etcd PATH` 可改用你自己的 etcd。",
   },
   predicted: (releases) => `以上是对 etcd ${releases.join(" 或 ")} 空闲集群的预测。`,
   assumed: {
     all: (parts) => `假设：${parts.join("；")}。`,
     goal: (goal) => `要容忍${goal}故障`,
     leader: (site) => `领导者在 ${site}`,
-    load: (lines) => lines.join("，"),
+    ttl: (seconds) => `租约的 TTL 是 ${seconds} 秒`,
+  },
+  workload: {
+    all: (parts, assumed) =>
+      `${assumed === "all" ? "假设的负载" : assumed === "some" ? "负载（含假设值）" : "负载"}：${
+        parts.join("，")
+      }。`,
+    upTo: (keys) => `最多 ${keys}`,
+    keySize: (size) => `键名 ${size}`,
+    today: (size) => `当前大小 ${size}`,
   },
 };

@@ -4,7 +4,13 @@ import { placementOf, voterCountOf } from "#core/cluster/sites/placement.ts";
 import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { quorumOf, votersLeftAfter } from "../losses.ts";
 import type { Description } from "../model/description.ts";
-import { restartWriteMs, slowestWriteMs, usualWriteMs, votersOf } from "../model/needs.ts";
+import {
+  restartWriteMs,
+  slowestRestartWriteMs,
+  slowestWriteMs,
+  usualWriteMs,
+  votersOf,
+} from "../model/needs.ts";
 import { printMs } from "../model/quantities.ts";
 import type { Smaller } from "../model/result.ts";
 import { availabilityOf } from "../model/sizes_compared.ts";
@@ -77,6 +83,10 @@ export function whyNotOf(own: Description, smaller: Smaller, text: SheetText): W
         inMs,
       );
     case "restart": {
+      if (needs.latency !== null) {
+        const reason = words.restartOverLimit(name, printMs(slowestRestartWriteMs(other)), needs.latency);
+        return fact(reason, words.restartWrite, slowestRestartWriteMs, inMs);
+      }
       const reason = words.restart(name, printMs(usualWriteMs(other)), printMs(restartWriteMs(other)));
       const guess = distanceGuess(other, text.answers);
       return fact(

@@ -20,6 +20,12 @@ function time(seconds: number, digits = 2): string {
 
 export const spelledCount = (count: number) => `${"零一两三四五六七八九"[count]}个`;
 
+const history: AnswerStrings["summary"]["history"] = ({ retention }) => {
+  if (retention === "none") return "不压缩";
+  if (typeof retention === "object") return `保留 ${printCount(retention.revisions)} 个修订版本`;
+  return `保留 ${time(retention === "kubernetes" ? 300 : retention, 3)}历史`;
+};
+
 export const ANSWER_ZH: AnswerStrings = {
   tolerance: TOLERANCE_ZH,
   time,
@@ -66,13 +72,15 @@ export const ANSWER_ZH: AnswerStrings = {
     workload: ({ preset, scale, keys, valueBytes, writesPerSecond, retention }) => [
       ...(preset === "general" ? [] : [`${printCount(scale)} ${SCALES[preset]}`]),
       `${printCount(keys)} 个键，每个 ${printBytes(valueBytes, 3)}`,
-      `每秒写 ${printCount(writesPerSecond)} 次，` +
-      (retention === "none"
-        ? "不压缩"
-        : typeof retention === "object"
-        ? `保留 ${printCount(retention.revisions)} 个修订版本`
-        : `保留 ${time(retention === "kubernetes" ? 300 : retention, 3)}历史`),
+      `每秒写 ${printCount(writesPerSecond)} 次，${history({ retention })}`,
     ],
+    history,
+  },
+  changes: {
+    history: ({ from, to, peak }) => `本方案只${to}。你要求${from}，那需要 ${peak}。`,
+    compaction: (to) => `本方案只${to}。你要求不压缩，那样多大的配额都会写满。`,
+    quota: ({ from, to, peak }) =>
+      `本方案的配额是 ${to}。你要求 ${from}，但峰值是 ${peak}，配额应是它的两倍。`,
   },
   guesses: {
     provided: (conditions, sentence) => `假设${conditions.join("、")}，${sentence}`,
@@ -246,6 +254,10 @@ export const ANSWER_ZH: AnswerStrings = {
       short: isCompacted ? "可以，需要压缩" : "可以",
     }),
     tight: (peak, quota) => ({ title: `余量不足：占 ${quota} 配额中的 ${peak}。`, short: "余量不足" }),
+    exceeds: (range, quota) => ({
+      title: `按最高的估算装不下：需要 ${range}，而配额是 ${quota}。`,
+      short: "峰值时装不下",
+    }),
     full: (after, quota) => ({
       title: `约 ${after}后写满 ${quota} 配额，写入随之停止。`,
       short: `${after}后写满`,
@@ -289,6 +301,7 @@ export const ANSWER_ZH: AnswerStrings = {
     thenPeaks: (size) => `使用这些参数后，数据库会稳定在 ${size} 左右。`,
     headroom: "配额至少取峰值的两倍，可以给突发写入留出余地。",
     quotaEnough: "配额够用。",
+    smallQuota: (quota) => `${quota} 的配额绰绰有余，机器也可以更小。`,
     storeLess: "请减少数据，或把数据分散到多个集群。",
     splitEvents: "请把 Event 移到单独的 etcd，并删除不用的对象。",
     atLimit: "保持现有配置，并留意数据库大小。",
@@ -310,7 +323,9 @@ export const ANSWER_ZH: AnswerStrings = {
     }),
     machine: ({ cores, memoryGib }) => `建议从 ${cores} 核、${memoryGib} GiB 内存起步。`,
     beyondExamples: (gib) => `所需内存超过了 etcd 最大示例机器的 ${gib} GiB。`,
-    loadClass: ({ loadClass }) => `按 etcd 的分档，这属于${CLASSES[loadClass]}负载。`,
+    tinyLoad:
+      "这个负载远低于 etcd 文档中最小的示例（8 GiB 内存）。内存至少是配额的两倍，所以两者要一起调大。",
+    loadClass: (loadClass) => `按 etcd 的分档，这属于${CLASSES[loadClass]}负载。`,
     moreData: (mb) =>
       `核数取自 etcd 文档中请求量和客户端数相当的示例。那个示例最多只存 ${
         printCount(mb)

@@ -4,7 +4,7 @@ import type { SetupRelease } from "#core/etcd/setup/form.ts";
 import { type Capacity, capacityOf, compactionCycle, HEADROOM, neededBytesOf } from "./capacity.ts";
 import { type Description, type FieldName, statedValue } from "./description.ts";
 import { type ByteRange, type Footprint, footprintOf, snapshotCountOf, walBytes } from "./footprint.ts";
-import { type Machine, machineFor } from "./hardware.ts";
+import { isTiny, type Machine, machineFor, TINY } from "./hardware.ts";
 import { kubernetesExtremes } from "./kubernetes.ts";
 import { GIB } from "./quantities.ts";
 import { ADVISED_QUOTA_BYTES_MAX, OLDER_RELEASE, type Retention, type Workload } from "./workload.ts";
@@ -81,7 +81,11 @@ export function releasesCovered(
 
 /** The workload with the advised retention, quota and snapshot count. */
 export function advisedWorkload(description: Description): Workload {
-  const typical = withHeadroom(description.workload);
+  const hasOwnQuota = statedValue(description.stated, "quota") !== null;
+  // A smaller machine needs a smaller quota, so that even a full database fits in its memory.
+  const typical = !hasOwnQuota && isTiny(description.workload)
+    ? { ...description.workload, quotaBytes: TINY.quotaBytes }
+    : withHeadroom(description.workload);
   // A Kubernetes database may settle anywhere in a range, and the quota has to hold twice its upper end.
   const highestBytes = peakRangeOf({ ...description, workload: typical })?.max ?? 0;
   const wantedBytes = Math.min(Math.ceil(HEADROOM * highestBytes / GIB) * GIB, ADVISED_QUOTA_BYTES_MAX);
@@ -124,6 +128,11 @@ function withHeadroom(stated: Workload): Workload {
 export function peakRangeOf(description: Description): ByteRange | null {
   const [min, max] = extremesOf(description).map((workload) => neededBytesOf(workload));
   return min! < max! ? { min: min!, max: max! } : null;
+}
+
+/** The workload that the highest estimated peak is for. Kubernetes' objects may be more and larger than assumed. */
+export function heaviestOf(description: Description): Workload {
+  return { ...extremesOf(description)[1], quotaBytes: description.workload.quotaBytes };
 }
 
 function extremesOf({ workload, stated }: Description): readonly [light: Workload, heavy: Workload] {

@@ -3,7 +3,10 @@
 import { placementOf, voterCountOf } from "#core/cluster/sites/placement.ts";
 import { namesFor } from "../nearest_better.ts";
 import { SIZES } from "../sizes.ts";
+import { applicationOf, mindsSlowWrites } from "./application.ts";
+import { failoverPauseMs } from "./client_view.ts";
 import { describe, type Description, statedFor, statedValue, withSites } from "./description.ts";
+import { limitNeededMs } from "./effects.ts";
 import {
   isMuchSlower,
   meets,
@@ -13,6 +16,7 @@ import {
   NO_NEEDS,
   restartWriteMs,
   SITES_TO_SURVIVE_ONE,
+  slowestRestartWriteMs,
   slowestWriteMs,
   uptimeOf,
   usualWriteMs,
@@ -42,14 +46,25 @@ export function choose(offered: Description, needs: Needs): Choice {
   // The smallest is odd: an even cluster without one of its members does at least as well.
   const nextOddSize = voterCountOf(smallest.description.placement) + 2;
   if (smallest.unmet !== null || nextOddSize > ADVISED_SIZE_MAX) return smallest;
-  const larger = bestAmong(offered, needs, [nextOddSize]);
-  return larger.unmet === null && spares(larger.description, smallest.description) ? larger : smallest;
+  // A limit on latency decides which of the larger placements avoid the slow writes.
+  const able = candidatesOf(offered, nextOddSize).filter((candidate) =>
+    NEED_NAMES.every((name) => meets(candidate, needs, name)) &&
+    (needs.latency === null || spares(candidate, smallest.description, needs))
+  );
+  const larger = able.length > 0 ? preferred(offered, able) : null;
+  return larger && spares(larger, smallest.description, needs)
+    ? { description: larger, unmet: null }
+    : smallest;
 }
 
-/** Whether a follower's restart makes the smaller cluster's writes much slower, and the larger one avoids that. */
-export function spares(larger: Description, smaller: Description): boolean {
+/** Whether a follower's restart makes the smaller cluster's writes too slow, and the larger one avoids that. */
+export function spares(larger: Description, smaller: Description, { latency }: Needs): boolean {
+  if (latency !== null) {
+    return slowestRestartWriteMs(smaller) > latency && slowestRestartWriteMs(larger) <= latency;
+  }
   const restartMs = restartWriteMs(smaller);
-  return isMuchSlower(restartMs, usualWriteMs(smaller)) && isMuchSlower(restartMs, restartWriteMs(larger));
+  return mindsSlowWrites(smaller.workload) && isMuchSlower(restartMs, usualWriteMs(smaller)) &&
+    isMuchSlower(restartMs, restartWriteMs(larger));
 }
 
 /** The best of all placements with one of these sizes. */
@@ -102,8 +117,6 @@ function closest(candidates: readonly Description[], unmet: NeedName): Descripti
 
 function preferred(offered: Description, candidates: readonly Description[]): Description {
   const smallest = least(candidates, ({ placement }) => voterCountOf(placement));
-  const fastestMs = Math.min(...smallest.map(restartWriteMs));
-  const fast = smallest.filter((candidate) => !isMuchSlower(restartWriteMs(candidate), fastestMs));
   const offeredIndexOf = ({ placement, leader }: Description) =>
     offered.placement.sites.findIndex(({ name }) => name === placement.sites[leader]!.name);
   const tieBreakers: readonly ((candidate: Description) => number)[] = [
@@ -114,11 +127,27 @@ function preferred(offered: Description, candidates: readonly Description[]): De
     // The leader's distance from all sites, since those without a member may have clients too.
     (candidate) => offered.placement.roundTripsMs[offeredIndexOf(candidate)]!.reduce((sum, ms) => sum + ms),
   ];
-  const { placement: { sites, roundTripsMs }, leader } = tieBreakers.reduce(least, fast)[0]!;
+  const { placement: { sites, roundTripsMs }, leader } = tieBreakers.reduce(
+    least,
+    tolerable(offered, smallest),
+  )[0]!;
   // A description assumes its leader in the first site. The others follow by their distance from it.
   const distanceOf = (site: number) => site === leader ? -1 : roundTripsMs[leader]![site]!;
   const order = [...sites.keys()].sort((a, b) => distanceOf(a) - distanceOf(b));
   return describe(statedFor(offered, order.map((site) => sites[site]!)));
+}
+
+/** Those that suit the application: with a failover that it rides out, and fast during a restart if it minds. */
+function tolerable({ workload }: Description, candidates: readonly Description[]): Description[] {
+  const application = applicationOf(workload);
+  const isTooLong = (candidate: Description) => {
+    const failover = { outage: { down: [0], cut: null }, pauseMs: failoverPauseMs(candidate).max };
+    return application !== null && limitNeededMs(candidate, application, failover) > application.pauseMsMax;
+  };
+  const riddenOut = least(candidates, (candidate) => Number(isTooLong(candidate)));
+  if (!mindsSlowWrites(workload)) return riddenOut;
+  const fastestMs = Math.min(...riddenOut.map(restartWriteMs));
+  return riddenOut.filter((candidate) => !isMuchSlower(restartWriteMs(candidate), fastestMs));
 }
 
 /** The items with the lowest score, in their order. */

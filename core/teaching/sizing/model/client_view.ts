@@ -27,6 +27,12 @@ export interface ClientRow extends ToleranceRow {
   readonly pauseMs: LatencyRange | null;
 }
 
+/** One way for a loss to happen, and the sites that may lead after it. */
+export interface Case {
+  readonly outage: Outage;
+  readonly leaders: readonly number[];
+}
+
 export const NO_OUTAGE: Outage = { down: [], cut: null };
 
 export function clientTable(description: Description): ClientRow[] {
@@ -35,19 +41,8 @@ export function clientTable(description: Description): ClientRow[] {
 
 /** The row's `outage` is its example, for simulations and real runs. It hits the leader if the loss can. */
 export function clientRow(description: Description, loss: Loss): ClientRow {
-  const { placement, leader } = description;
-  const row = toleranceRow(placement, loss);
-  const cases = (row.writes ? outagesOf(placement, loss) : []).map((outage) => {
-    const canLead = (site: number) => commitLatencyMs(placement, outage, site) !== null;
-    const mayStay = canLead(leader);
-    const mayChange = !mayStay || runningVoters(placement, outage)[leader]! < placement.sites[leader]!.voters;
-    return {
-      outage,
-      mayStay,
-      mayChange,
-      leaders: mayChange ? [...placement.sites.keys()].filter(canLead) : [leader],
-    };
-  });
+  const row = toleranceRow(description.placement, loss);
+  const cases = row.writes ? casesOf(description, loss) : [];
   const clients = servicesOf(description, cases)
     .map((service, site) => "site" in loss && loss.site === site ? "down" : service);
   const failover = cases.find(({ mayChange }) => mayChange);
@@ -61,10 +56,25 @@ export function clientRow(description: Description, loss: Loss): ClientRow {
   };
 }
 
+/** Every way for a loss to happen. Writes must continue after it. */
+export function casesOf({ placement, leader }: Description, loss: Loss) {
+  return outagesOf(placement, loss).map((outage) => {
+    const canLead = (site: number) => commitLatencyMs(placement, outage, site) !== null;
+    const mayStay = canLead(leader);
+    const mayChange = !mayStay || runningVoters(placement, outage)[leader]! < placement.sites[leader]!.voters;
+    return {
+      outage,
+      mayStay,
+      mayChange,
+      leaders: mayChange ? [...placement.sites.keys()].filter(canLead) : [leader],
+    };
+  });
+}
+
 /** By the clients' site, over these outages and the sites that may lead in each. */
 export function servicesOf(
   description: Description,
-  cases: readonly { readonly outage: Outage; readonly leaders: readonly number[] }[],
+  cases: readonly Case[],
 ): Service[] {
   return description.placement.sites.map((_, site) => {
     const all = cases.flatMap(({ outage, leaders }) =>

@@ -1,7 +1,6 @@
-// What it takes to run a described cluster: its machines, flags and endpoints. The sheet prints this, and the
+// What it takes to run a described cluster: its flags, and the sites that should not lead. The sheet prints this, and the
 // setup page makes its files from it.
 
-import { type Site, siteLetter } from "#core/cluster/sites/placement.ts";
 import type { Tuning } from "#core/etcd/setup/form.ts";
 import { quorumOf } from "../losses.ts";
 import { timeoutsOf } from "../timeouts.ts";
@@ -16,24 +15,13 @@ export function advisedTuning(description: Description): Tuning {
   return { ...tuningOf(advisedWorkload(description)), timeouts: { heartbeatMs, electionMs } };
 }
 
-/** By site, the names of its voters' machines. They are also host names and the names of files. */
-export function machineNamesOf(sites: readonly Site[]): string[][] {
-  const voting = sites.filter(({ voters }) => voters > 0);
-  const arePlain = voting.every(({ name }) => /^[a-z][a-z\d-]*$/i.test(name));
-  return sites.map((site) => {
-    const label = (arePlain ? site.name : siteLetter(voting.indexOf(site))).toLowerCase();
-    const nameOf = (at: number) => voting.length === 1 ? `etcd${at}` : `etcd-${label}-${at + 1}`;
-    return Array.from({ length: site.voters }, (_, at) => nameOf(at));
-  });
-}
-
 /** The site with a voter in which a leader commits fastest. The described leader's site wins a tie. */
 export function fastestSiteOf(description: Description): number {
   const candidates = [description.leader, ...votingSitesOf(description)];
   return candidates.sort((a, b) => usualWriteMs(description, a) - usualWriteMs(description, b))[0]!;
 }
 
-/** The sites in which a leader commits much more slowly than in the fastest. Clients should not use them. */
+/** The sites in which a leader commits much more slowly than in the fastest. */
 export function farSitesOf(description: Description): number[] {
   const { placement } = description;
   const fastestMs = usualWriteMs(description, fastestSiteOf(description));

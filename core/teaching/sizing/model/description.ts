@@ -3,6 +3,7 @@
 
 import { Failure } from "#core/base/reason.ts";
 import {
+  DISTANCES_MS,
   type Placement,
   placementOf,
   type Site,
@@ -188,10 +189,15 @@ export function describeText(
 
 /**
  * `describeSites("dc1,dc2,cloud", { survive: "site" })`, for `choose`.
+ * Without any round trip between them, the sites are zones of one region: their order must not make one far.
  * @throws Failure for a bad name or round trip.
  */
 export function describeSites(names: string, fields: TextFields = {}): Description {
-  return describe({ ...statedBy(parseSiteNames(names), fields), choosesCounts: true });
+  const stated = { ...statedBy(parseSiteNames(names), fields), choosesCounts: true };
+  const given = [...stated.roundTrips.keys()];
+  if (given.length === 0) return describe({ ...stated, roundTrips: ASSUMED.zones });
+  const zones = new Map(sitePairs(SITE_COUNT_MAX).map((pair) => [pair.join("-"), DISTANCES_MS.zones]));
+  return describe(given.join() === "local" ? withGuesses(stated, zones) : stated);
 }
 
 type TextFields = Fields & { readonly rtt?: string | null };

@@ -27,12 +27,16 @@ const NOTICEABLE_MS = 5;
 
 /** Where Sizing chooses the counts, it assumes that a site must be survived, if there are enough sites. */
 export function needsOf({ stated }: Description): Needs {
-  const usual = stated.sites.length >= SITES_TO_SURVIVE_ONE ? "site" : "member";
   return {
-    survive: statedValue(stated, "survive") ?? (stated.choosesCounts ? usual : null),
+    survive: statedValue(stated, "survive") ??
+      (stated.choosesCounts ? usualGoalOf(stated.sites.length) : null),
     availability: statedValue(stated, "availability"),
     latency: statedValue(stated, "latency"),
   };
+}
+
+export function usualGoalOf(siteCount: number): Goal {
+  return siteCount >= SITES_TO_SURVIVE_ONE ? "site" : "member";
 }
 
 export function meets(description: Description, needs: Needs, name: NeedName): boolean {
@@ -69,6 +73,17 @@ export function restartWriteMs(description: Description): number {
   const { leader } = description;
   const times = followerOutages(description).map((outage) =>
     writeLatencyMs(description, { outage, leader, site: leader }) ?? Infinity
+  );
+  return times.length === 0 ? Infinity : Math.max(...times);
+}
+
+/** As `slowestWriteMs`, while any one follower restarts. */
+export function slowestRestartWriteMs(description: Description): number {
+  const { sites } = description.placement;
+  const times = [...sites.keys()].filter((leader) => sites[leader]!.voters > 0).flatMap((leader) =>
+    followerOutages({ ...description, leader }).flatMap((outage) =>
+      sites.map((_, site) => writeLatencyMs(description, { outage, leader, site }) ?? Infinity)
+    )
   );
   return times.length === 0 ? Infinity : Math.max(...times);
 }

@@ -5,11 +5,24 @@ import { tuningFlags } from "#core/etcd/setup/flags.ts";
 import { type AlertName, alertsOf } from "#core/etcd/setup/production/alerts.ts";
 import { survives } from "../losses.ts";
 import { type Advice, adviceFor } from "./advice.ts";
+import { mindsSlowWrites } from "./application.ts";
 import { bestAmong, type Choice, choose, spares } from "./choice.ts";
-import { advisedTuning, farSitesOf, machineNamesOf, votingSitesOf } from "./deployment.ts";
+import { advisedTuning, farSitesOf, votingSitesOf } from "./deployment.ts";
 import type { Description } from "./description.ts";
 import { diskVerdict } from "./disk.ts";
-import { meets, NEED_NAMES, type NeedName, type Needs, needsOf, NO_NEEDS, votersOf } from "./needs.ts";
+import { isHarmful, worstBy } from "./effects.ts";
+import { machineNamesOf } from "./machine_names.ts";
+import {
+  meets,
+  NEED_NAMES,
+  type NeedName,
+  type Needs,
+  needsOf,
+  NO_NEEDS,
+  usualGoalOf,
+  votersOf,
+} from "./needs.ts";
+import { everyRowOf, type SheetRow } from "./sheet_rows.ts";
 import { isRateRuledOut } from "./write_rate.ts";
 
 export type SizingResult = Recommendation | Refusal;
@@ -30,10 +43,12 @@ export interface Recommendation extends Asked {
   readonly smaller: Smaller | null;
   readonly advice: Advice;
   readonly flags: readonly string[];
-  /** The sites with voters that are not far. Clients use these. */
-  readonly nearSites: readonly number[];
+  /** The sites whose voters clients use. Far ones are left out where slower writes matter. */
+  readonly clientSites: readonly number[];
   readonly farSites: readonly number[];
   readonly endpoints: readonly string[];
+  /** For the application, the worst of the losses to survive and of the broken links; null if it is unknown. */
+  readonly worstLoss: SheetRow | null;
   readonly risk: Risk;
   /** The risk's rule, as the production files have it. */
   readonly alert: { readonly name: AlertName; readonly expr: string };
@@ -62,6 +77,7 @@ const RISKS = {
   "database": "EtcdQuotaNearlyUsed",
   "disk": "EtcdSlowDisk",
   "rate": "EtcdApplyBehind",
+  "application": "EtcdMemberDown",
   "far-leader": "EtcdFarLeader",
   "quorum": "EtcdMemberDown",
 } as const satisfies Record<string, AlertName>;
@@ -78,19 +94,27 @@ export function resultOf(asked: Description): SizingResult {
   const advice = adviceFor(description);
   const tuning = advisedTuning(description);
   const farSites = farSitesOf(description);
-  const nearSites = votingSitesOf(description).filter((site) => !farSites.includes(site));
+  const avoided = mindsSlowWrites(description.workload) ? farSites : [];
+  const clientSites = votingSitesOf(description).filter((site) => !avoided.includes(site));
+  const worstLoss = worstLossOf(description, { needs, clientSites });
+  const worst = worstLoss?.effect ?? null;
   const names = machineNamesOf(description.placement.sites);
   const applies: Readonly<Record<Risk, boolean>> = {
     "missed": missedNeed !== undefined,
     "database": advice.capacity.verdict !== "fits",
     "disk": diskVerdict(description.fsyncMs) === "slow",
     "rate": isRateRuledOut(description),
-    "far-leader": farSites.length > 0,
+    // A far leader lasts, so it is worse than a pause that the application rides out.
+    "application": worst !== null && worst.kind !== "stop" && (isHarmful(worst) || avoided.length === 0),
+    "far-leader": avoided.length > 0 && worst?.kind !== "stop",
     "quorum": true,
   };
   const risk = (Object.keys(RISKS) as Risk[]).find((name) => applies[name])!;
   const alerts = alertsOf(tuning.timeouts, farSites.flatMap((site) => names[site]!));
-  const alertName = missedNeed === "latency" && farSites.length > 0 ? RISKS["far-leader"] : RISKS[risk];
+  const isLinkRisk = risk === "application" && worstLoss!.loss.kind === "link";
+  const linkAlert = worst?.kind === "cut-off" ? "EtcdMemberWithoutLeader" : "EtcdPeerUnreachable";
+  const isFarRisk = missedNeed === "latency" && farSites.length > 0;
+  const alertName = isFarRisk ? RISKS["far-leader"] : isLinkRisk ? linkAlert : RISKS[risk];
   return {
     kind: "placement",
     asked,
@@ -100,12 +124,25 @@ export function resultOf(asked: Description): SizingResult {
     smaller: smallerThan(description, { asked, needs: missedNeed === undefined ? needs : NO_NEEDS }),
     advice,
     flags: tuningFlags(tuning).map(({ flag, value }) => `--${flag}=${value}`),
-    nearSites,
+    clientSites,
     farSites,
-    endpoints: nearSites.flatMap((site) => names[site]!).map((name) => `https://${name}:2379`),
+    endpoints: clientSites.flatMap((site) => names[site]!).map((name) => `https://${name}:2379`),
+    worstLoss,
     risk,
     alert: { name: alertName, expr: alerts[alertName].expr },
   };
+}
+
+function worstLossOf(
+  description: Description,
+  { needs, clientSites }: { readonly needs: Needs; readonly clientSites: readonly number[] },
+): SheetRow | null {
+  const goal = needs.survive ?? usualGoalOf(votingSitesOf(description).length);
+  const isAsked = ({ loss: { kind } }: SheetRow) =>
+    ["member", "follower", "leader", "link", goal].includes(kind) ||
+    (kind === "site" && goal === "site+member");
+  const rows = everyRowOf(description, clientSites).filter((row) => row.effect !== null && isAsked(row));
+  return worstBy(rows, ({ effect }) => effect!) ?? null;
 }
 
 function smallerThan(own: Description, { asked, needs: stated }: Asked): Smaller | null {
@@ -117,7 +154,7 @@ function smallerThan(own: Description, { asked, needs: stated }: Asked): Smaller
     survive: stated.survive ?? (survives(votersOf(own), "site") ? "site" : null),
   };
   const { description, unmet } = bestAmong(asked, needs, [size - 1 - size % 2]);
-  const sparesRestart = size > 3 && spares(own, description);
+  const sparesRestart = size > 3 && spares(own, description, needs);
   const objection = unmet ?? (sparesRestart ? "restart" : size % 2 === 1 ? "tolerance" : "nothing");
   return { description, objection, needs };
 }

@@ -1,6 +1,7 @@
 <script lang="ts">
 // Sizing's answer. It prints on one page.
-import type { Section, Sheet } from "#core/teaching/sizing/answers/sheet.ts";
+import type { Section } from "#core/teaching/sizing/answers/answer.ts";
+import type { Sheet } from "#core/teaching/sizing/answers/sheet.ts";
 import type { Recommendation } from "#core/teaching/sizing/model/result.ts";
 import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { hashOf } from "#web/addresses/place.ts";
@@ -21,17 +22,20 @@ const printScale = $derived.by(() => {
     sheet.headline,
     sheet.missed,
     ...sheet.notices,
+    sheet.endpoints.text,
     sheet.endpoints.code,
     sheet.risk.text,
     sheet.risk.code,
     sheet.proof.code,
+    sheet.assumptions,
   ];
   const lineCount =
     sheet.rows.length +
     sheet.siteCount +
+    (sheet.application ? 6 : 0) +
     printPlacement(result.description.placement).length / 15 +
     words.join().length / 70;
-  return Math.min(1, Math.sqrt(23 / lineCount));
+  return Math.min(1, Math.sqrt(26 / lineCount));
 });
 </script>
 
@@ -39,6 +43,26 @@ const printScale = $derived.by(() => {
   <h3 class="size-lg">{title}</h3>
   {#if words}<p class="sub"><CodeText text={words} /></p>{/if}
   <pre class="well text-code mt-6"><CommandText text={code} /></pre>
+{/snippet}
+
+{#snippet flags()}
+  <section data-flags>
+    <h3 class="size-lg">{sheet.flags.title}</h3>
+    <pre class="well text-code mt-6">{sheet.flags.code}</pre>
+    <p class="sub mt-6">{sheet.flags.text}</p>
+    {#if sheet.machines}<p class="mt-6">{sheet.machines}</p>{/if}
+  </section>
+{/snippet}
+
+{#snippet endpoints()}
+  <section data-endpoints>{@render section(sheet.endpoints)}</section>
+{/snippet}
+
+{#snippet risk()}
+  <section class="risk" data-risk>
+    {@render section(sheet.risk)}
+    {#if result.missed}<OtherSheetLink description={result.missed.instead.description} {text} />{/if}
+  </section>
 {/snippet}
 
 <article class="vstack break-anywhere" data-sheet style:--print-scale={printScale}>
@@ -67,20 +91,17 @@ const printScale = $derived.by(() => {
       </section>
     {/if}
   </div>
-  <div class="pair">
+  {#if sheet.application}
     <SheetLosses {sheet} {text} />
-    <section data-flags>
-      <h3 class="size-lg">{sheet.flags.title}</h3>
-      <pre class="well text-code mt-6">{sheet.flags.code}</pre>
-      <p class="sub mt-6">{sheet.flags.text}</p>
-      {#if sheet.machines}<p class="mt-6">{sheet.machines}</p>{/if}
-    </section>
-  </div>
-  <section data-endpoints>{@render section(sheet.endpoints)}</section>
-  <section class="risk" data-risk>
-    {@render section(sheet.risk)}
-    {#if result.missed}<OtherSheetLink description={result.missed.instead.description} {text} />{/if}
-  </section>
+    <div class="pair">
+      <div class="stack vstack">{@render risk()}{@render endpoints()}</div>
+      {@render flags()}
+    </div>
+  {:else}
+    <div class="pair"><SheetLosses {sheet} {text} />{@render flags()}</div>
+    {@render endpoints()}
+    {@render risk()}
+  {/if}
   <section data-proof>
     {@render section(sheet.proof)}
     {#if !IS_INSTALLED}<p class="text-sm mt-4 not-printed">
@@ -113,6 +134,10 @@ h2:lang(zh) {
   grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
   align-items: start;
   gap: var(--s-20) var(--s-24);
+}
+.stack {
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--s-16);
 }
 .size {
   width: 3em;

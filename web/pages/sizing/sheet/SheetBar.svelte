@@ -24,8 +24,13 @@ const MARKDOWN: TextLayout = {
   paragraph: (words) => `\n${words}`,
   heading: (words) => `**${words}**`,
   code: (lines) => `\n\`\`\`\n${lines}\n\`\`\``,
-  table: ([head, ...rows]) =>
-    [head!, head!.map(() => "-"), ...rows].map((row) => `| ${row.join(" | ")} |`).join("\n"),
+  table: (rows) => {
+    const count = rows[0]!.cells.length;
+    const [head, ...body] = rows.map(({ cells, effect }) =>
+      effect === null ? cells : [...cells, ...new Array<string>(count - cells.length).fill(""), effect],
+    );
+    return `\n${[head!, head!.map(() => "-"), ...body].map((row) => `| ${row.join(" | ")} |`).join("\n")}`;
+  },
 };
 
 async function copyLink(): Promise<void> {
@@ -34,7 +39,7 @@ async function copyLink(): Promise<void> {
 }
 
 async function copySheet(): Promise<void> {
-  status = (await copyText(sheetAsText(sheet!, text, MARKDOWN).replaceAll("\n\n\n", "\n\n")))
+  status = (await copyText(sheetAsText(sheet!, text, MARKDOWN).replace(/\n{3,}/g, "\n\n")))
     ? "copied"
     : "textNotCopied";
 }
