@@ -77,9 +77,8 @@ export async function loadPlayground(): Promise<Part["component"]> {
 
 /** Sizing and the lists neither show a cluster nor hand one over. */
 function needsSession({ pageName, path }: Place): boolean {
-  return pageName === "learn"
-    ? path.length > 0
-    : !["lab", "gallery", "moments", "possible"].includes(pageName);
+  if (pageName === "learn" || pageName === "moments") return path.length > 0;
+  return !["lab", "gallery", "possible"].includes(pageName);
 }
 
 async function badAddress(mistake: Mistake): Promise<LoadedPage> {
