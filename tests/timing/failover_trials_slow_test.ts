@@ -3,8 +3,16 @@
 import assert from "node:assert/strict";
 import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 import { settingsOf } from "#core/cluster/sim/sim_settings.ts";
-import { crashLeader, failoverLimitMs, watchQuietMinute } from "#core/teaching/timing/failover_trials.ts";
+import {
+  crashLeader,
+  failoverLimitMs,
+  longestStallMs,
+  watchQuietMinute,
+} from "#core/teaching/timing/failover_trials.ts";
+import { Simulator } from "#core/cluster/sim/simulator.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 
+const SEEDS = Array.from({ length: 100 }, (_, at) => at + 1);
 const clusterOf = (plan: object) =>
   settingsOf({ size: 3, rules: "etcd", profile: "teaching", seed: 1, behaviour: BEHAVIOUR, ...plan });
 const crashes = (setup: object, length: number) =>
@@ -63,4 +71,50 @@ Deno.test("a slow heartbeat shortens the failover, and the quiet minute shows it
   const { electionCount, leaderlessMs } = watchQuietMinute({ settings, change }, 1);
   assert(electionCount > 60_000 / 600 && electionCount < 60_000 / 150, `${electionCount} elections`);
   assert(leaderlessMs > 0);
+});
+
+function stallMsOf(setup: object, seeds = SEEDS): number | null {
+  const search = longestStallMs(setup, seeds);
+  for (let step = search.next();; step = search.next()) if (step.done) return step.value;
+}
+
+/** Apart from the trials' code: it pauses the leader of a cluster that has elected it by itself. */
+function stallCausesElection({ settings, change }, seed: number, stallMs: number): boolean {
+  let highestTerm = 0;
+  const onTrace = ({ event }) =>
+    void (event.kind === "role" && (highestTerm = Math.max(highestTerm, event.term)));
+  const sim = new Simulator({ ...settings, seed }, [{ onTrace }]);
+  sim.act({ kind: "timing", settings: change });
+  sim.runUntil(() => sim.leader() !== null, 60_000);
+  sim.runFor(3_000 + seed);
+  const leader = sim.leader()!, term = highestTerm;
+  sim.act({ kind: "pause", member: leader });
+  sim.runFor(stallMs);
+  sim.act({ kind: "resume", member: leader });
+  sim.runFor(1_000);
+  return highestTerm > term;
+}
+
+const STALLED = [
+  { settings: clusterOf({}), change: { roundTripMs: 120, electionTicks: [5, 10] } },
+  { settings: clusterOf({}), change: { roundTripMs: 120, electionTicks: [15, 30] } },
+  { settings: clusterOf({ profile: "etcd" }), change: { roundTripMs: 10 } },
+  { settings: clusterOf({ size: 5, rules: "textbook" }), change: { roundTripMs: 8 } },
+];
+
+Deno.test("a stall a little below the stated one causes no election in 100 seeds, and a longer one does", () => {
+  const statedMs = (IS_LONG_FORM ? STALLED : STALLED.slice(0, 3)).map((setup) => {
+    const ms = stallMsOf(setup)!, { tickMs } = setup.settings.timing;
+
+    assert.deepEqual(SEEDS.filter((seed) => stallCausesElection(setup, seed, ms - tickMs)), [], `${ms} ms`);
+    assert(SEEDS.some((seed) => stallCausesElection(setup, seed, ms + tickMs)), `${ms} ms`);
+    return ms;
+  });
+
+  assert(statedMs[1]! > 2 * statedMs[0]!, `the longer timeouts survive more: ${statedMs}`);
+});
+
+Deno.test("a leader that never lasts survives no stall, and one that nobody can replace survives any", () => {
+  assert.equal(stallMsOf({ settings: clusterOf({}), change: { heartbeatTicks: 20 } }), null);
+  assert.equal(stallMsOf({ settings: clusterOf({ size: 2 }) }, [1, 2, 3]), Infinity);
 });

@@ -189,7 +189,7 @@ pageTest(
     await crashHundredTimes(page, /Seeds: 101–200\. \d+ of 100 crashes needed another term/);
     await type(page, "Round trip", "800");
     await crashHundredTimes(page, /^100 of 100 had no leader after 10 s.*60\.0 s without a leader/s);
-    await assertShown(heard, /100 of 100 had no leader after 10 s\. In a minute/);
+    await assertShown(heard, /100 of 100 had no leader after 10 s\. Even without a stall, .* In a minute/);
     await expect(results(page).last().locator(".cross")).toHaveCount(100);
     await type(page, "Round trip", "50");
     await crashHundredTimes(page, /Round trip: 50 ms\. \d+ of 100/);

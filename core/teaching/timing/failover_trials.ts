@@ -1,5 +1,5 @@
-// Measures what a cluster's timing costs, as in Figure 16 of the Raft paper: how long a failover takes, and how
-// many elections happen without any. Each trial has a new cluster of its own.
+// Measures what a cluster's timing costs, as in Figure 16 of the Raft paper: how long a failover takes, how
+// long a stall the leader survives, and how many elections happen without either. Each trial has a new cluster of its own.
 
 import type { MemberId } from "../../base/ids.ts";
 import { Prng } from "../../base/prng.ts";
@@ -37,6 +37,7 @@ export interface QuietMinute {
 const LIMIT_TIMEOUTS = 30;
 /** A new leader has reached all followers by then, and its heartbeats arrive at their usual pace. */
 const SETTLING_ROUND_TRIPS = 4;
+const STALL_STEP_MS = 10;
 const MINUTE_MS = 60_000;
 
 /** How long a trial waits for a leader, in whole seconds. */
@@ -64,6 +65,58 @@ export function recordCrash(setup: TrialSetup, seed: number): RecordedCrash {
   const isElected = sim.runUntil(() => trial.latestLeader!.term > term, failoverLimitMs(setup));
   const failover = { ms: sim.nowMs - crashedAtMs, termCount: trial.latestLeader!.term - term };
   return { failover: isElected ? failover : null, actions, steppedDownMs };
+}
+
+/** Pauses the leader of a new cluster for this long, from a random moment between two heartbeats. */
+export function survivesStall(
+  setup: TrialSetup,
+  { seed, stallMs }: { seed: number; stallMs: number },
+): boolean {
+  const trial = new Trial(setup, seed);
+  const { sim } = trial;
+  if (!trial.settle() || !trial.outlastRivals()) return false;
+  const { member, term } = trial.latestLeader!;
+  sim.runFor(new Prng(seed).fork().below(trial.heartbeatMs));
+
+  trial.act({ kind: "pause", member });
+  const hasElection = () => trial.highestTerm > term;
+  if (sim.runUntil(hasElection, stallMs)) return false;
+  trial.act({ kind: "resume", member });
+  // A pre-vote that began during the stall can still succeed.
+  return !sim.runUntil(hasElection, trial.settlingMs);
+}
+
+/**
+ * The longest stall, in steps of 10 ms, that causes no election with any of these seeds. It yields after each trial.
+ * @returns null if there are elections even without a stall, and Infinity if none comes however long it lasts.
+ */
+export function* longestStallMs(setup: TrialSetup, seeds: readonly number[]): Generator<void, number | null> {
+  const limitSteps = failoverLimitMs(setup) / STALL_STEP_MS;
+  let steps = limitSteps;
+  // Each seed that fails lowers the figure, and then all the others are tried with the new one.
+  for (let at = 0, survivedCount = 0; survivedCount < seeds.length; at = (at + 1) % seeds.length) {
+    const survives = (count: number) =>
+      survivesStall(setup, { seed: seeds[at]!, stallMs: count * STALL_STEP_MS });
+    if (!survives(steps)) {
+      steps = lastBelow(steps, survives);
+      survivedCount = 0;
+    }
+    if (steps < 0) return null;
+    survivedCount += 1;
+    yield;
+  }
+  return steps === limitSteps ? Infinity : steps * STALL_STEP_MS;
+}
+
+/** By bisection, a count that holds while the next does not; -1 if none was found. */
+function lastBelow(failing: number, holds: (count: number) => boolean): number {
+  let holding = -1;
+  while (failing - holding > 1) {
+    const middle = Math.floor((holding + failing) / 2);
+    if (holds(middle)) holding = middle;
+    else failing = middle;
+  }
+  return holding;
 }
 
 /** Leaves a new cluster alone for a minute, after its first election. */
@@ -110,6 +163,12 @@ class Trial implements SimObserver {
     return heartbeatTicks * tickMs;
   }
 
+  get settlingMs(): number {
+    const { plan: { diskDelayMsMax, layout }, timing } = this.sim;
+    const roundTripMs = longestRoundTripMs(layout) ?? timing.current.roundTripMs;
+    return this.heartbeatMs + SETTLING_ROUND_TRIPS * (Math.ceil(roundTripMs) + 2 * diskDelayMsMax);
+  }
+
   readonly onTrace: NonNullable<SimObserver["onTrace"]> = ({ member, event }) => {
     if (event.kind !== "role") return;
     this.highestTerm = Math.max(this.highestTerm, event.term);
@@ -124,14 +183,27 @@ class Trial implements SimObserver {
    */
   settle(): boolean {
     const { sim } = this;
-    const { seed, diskDelayMsMax, layout } = sim.plan;
+    const { seed, diskDelayMsMax } = sim.plan;
     const voters = sim.ids.filter((id) => !sim.member(id).info.isLearner);
     // A member cannot campaign until its first entries are on its disk.
     sim.runFor(2 * diskDelayMsMax + 1);
     this.act({ kind: "elect", member: voters[seed % voters.length]! });
     if (!sim.runUntil(() => this.latestLeader !== null, failoverLimitMs(this.#setup))) return false;
-    const roundTripMs = longestRoundTripMs(layout) ?? sim.timing.current.roundTripMs;
-    sim.runFor(this.heartbeatMs + SETTLING_ROUND_TRIPS * (Math.ceil(roundTripMs) + 2 * diskDelayMsMax));
+    sim.runFor(this.settlingMs);
     return true;
+  }
+
+  /**
+   * Where a round trip is close to the timeout, rivals from the first election can still depose its winner.
+   * @returns false if no leader has lasted for a settling time within the limit.
+   */
+  outlastRivals(): boolean {
+    const { sim } = this;
+    for (const endMs = sim.nowMs + failoverLimitMs(this.#setup); sim.nowMs < endMs;) {
+      const { term } = this.latestLeader!;
+      sim.runFor(this.settlingMs);
+      if (this.highestTerm === term && sim.leader() !== null) return true;
+    }
+    return false;
   }
 }

@@ -76,7 +76,7 @@ $effect(() => {
     {#each rows as { headline, details, quiet }, at (at)}
       <div aria-hidden={at !== choice.resultIndex} data-finding={at === choice.resultIndex ? "" : undefined}>
         <h2>{headline}</h2>
-        <p>{details}{space}<small>{quiet}</small></p>
+        <p>{details}{space}<small>{quiet}{space}{quiet && !isCompact ? text.whyASecond : ""}</small></p>
       </div>
     {/each}
   </header>
@@ -100,7 +100,7 @@ $effect(() => {
       </div>
     </aside>
     <p class="small-label no-shrink mb-4">
-      {text.hint}{space}{listed(labels.shared).join(" · ")}
+      {isCompact ? text.whyASecond + space : ""}{text.hint}{space}{listed(labels.shared).join(" · ")}
     </p>
   </div>
   <p id={keysId} hidden>{text.keys}</p>

@@ -1,5 +1,6 @@
 <script lang="ts">
-// One experiment on the shared ruler: its label, a dot for each crash, its median and its slowest tenth.
+// One experiment on the shared ruler: its label, a dot for each crash, its median and its slowest tenth,
+// and a bar for the longest stall that its leader survives.
 import { CRASH_COUNT } from "#core/teaching/timing/experiment.ts";
 import { figuresOf } from "#core/teaching/timing/failover_figures.ts";
 import { getPage } from "#web/app/page.svelte.ts";
@@ -38,7 +39,7 @@ const BAND_DOTS_HIGH = 3;
 const page = getPage();
 const text = $derived(crashesText(page));
 let height = $state(0);
-const { failovers } = $derived(results);
+const { failovers, stallMs } = $derived(results);
 const isComplete = $derived(results.quietMinute !== undefined);
 const figures = $derived(figuresOf(failovers));
 const dots = $derived(dotsOf(failovers, ruler, height));
@@ -84,6 +85,12 @@ function pressKey(event: KeyboardEvent): void {
   onclick={selectRow}>
   <div class={["label", { several: labels.length > 1 }]}>
     {#each labels as { name, value } (name)}<p><span>{name}</span> <b>{value}</b></p>{/each}
+    {#if stallMs !== undefined}
+      <p class="key" data-stall>
+        <i class="swatch" aria-hidden="true"></i>
+        {text.stallKey} <b class="nowrap">{text.stallFigure(stallMs)}</b>
+      </p>
+    {/if}
     {#if isComplete && figures.noLeaderCount < CRASH_COUNT}
       <p class="key"><i aria-hidden="true">○</i> <b>{figures.moreTermsCount}</b> {text.moreTermsKey}</p>
     {/if}
@@ -117,6 +124,13 @@ function pressKey(event: KeyboardEvent): void {
           <path
             class="tick"
             d="M{medianX},0v-{1.6 * ruler.dotWidth}M{slowTenthX},0v-{1.6 * ruler.dotWidth}" />
+        {/if}
+        {#if stallMs}
+          <rect
+            class="stall"
+            x={ruler.xOf(0)}
+            width={ruler.xOf(stallMs) - ruler.xOf(0)}
+            height={ruler.dotWidth} />
         {/if}
         <path class="break" d="M{ruler.laterFromX},0V{height}" />
         {#each dots as { crashIndex, x, y, kind } (crashIndex)}
@@ -221,6 +235,17 @@ svg {
 rect {
   fill: var(--wall-bed);
   stroke: none;
+}
+.stall {
+  fill: var(--water-line);
+  stroke: var(--accent);
+}
+.swatch {
+  display: inline-block;
+  width: 0.8em;
+  height: 0.5em;
+  border: 1.5px solid var(--accent);
+  background: var(--water-line);
 }
 .oneTerm {
   fill: var(--ink);

@@ -16,6 +16,15 @@ export const crashesEn = {
   noLeader: (count: number, limitMs: number) =>
     `${count} of ${CRASH_COUNT} had no leader after ${limitMs / 1000} s.`,
   moreTerms: (count: number) => `${count} of ${CRASH_COUNT} crashes needed another term.`,
+  stalling: "Stalling the leader …",
+  stall: (ms: number | null) =>
+    ms === null
+      ? "Even without a stall, a leader does not always last."
+      : Number.isFinite(ms)
+      ? `The leader can stall for ${duration(ms)} without an election.`
+      : "No stall of the leader causes an election.",
+  whyASecond:
+    "Slow disks and busy machines do stall leaders, which is why etcd’s default timeout is a whole second.",
   noQuorum: "Without its leader, this cluster has no quorum.",
 
   sentence: (words: string) => `${words}.`,
@@ -47,11 +56,13 @@ export const crashesEn = {
 
   moreTermsKey: "needed another term",
   noLeaderKey: "had no leader",
+  stallKey: "safe stall",
+  stallFigure: (ms: number | null) => ms === null ? "none" : Number.isFinite(ms) ? duration(ms) : "any",
   median: "median",
   slowTenth: "slowest tenth",
   time: (ms: number) => Number.isFinite(ms) ? duration(ms) : "no leader",
   orMore,
-  axis: "Failover, in ms",
+  axis: "Time, in ms",
   later: "later",
   hint: "Each dot is one crash. Press a dot, or use the arrow keys.",
   keys: "Left and right step by time. End finds the slowest crash, and Enter plays it.",

@@ -41,16 +41,22 @@ export function roundTripOf(experiment: Experiment, text: CrashesStrings): strin
 /** The headline, and the sentences under it. */
 export function findingOf(
   experiment: Experiment,
-  { failovers, limitMs, quietMinute }: TrialResults,
+  { failovers, limitMs, stallMs = null, quietMinute }: TrialResults,
   text: CrashesStrings,
 ): { readonly headline: string; readonly details: readonly string[] } {
-  if (quietMinute === undefined) return { headline: text.progress(failovers.length), details: [] };
+  if (quietMinute === undefined) {
+    return {
+      headline: failovers.length < CRASH_COUNT ? text.progress(failovers.length) : text.stalling,
+      details: [],
+    };
+  }
   const { medianMs, slowTenthMs, moreTermsCount, noLeaderCount } = figuresOf(failovers);
   const hasMedian = Number.isFinite(medianMs);
   const details = [
     noLeaderCount < CRASH_COUNT && text.moreTerms(moreTermsCount),
     hasMedian && noLeaderCount > 0 && text.noLeader(noLeaderCount, limitMs),
     voterCountOf(experiment.placement) < 3 && noLeaderCount > 0 && text.noQuorum,
+    text.stall(stallMs),
   ];
   return {
     headline: hasMedian ? text.headline(medianMs, slowTenthMs) : text.noLeader(noLeaderCount, limitMs),

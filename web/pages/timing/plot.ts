@@ -43,9 +43,8 @@ export function rulerFor(
 ): Ruler {
   const timesMs = results.flatMap(timesOf);
   const reachMs = REACH * Math.max(...results.filter((one) => timesOf(one).length > 0).map(tailStartMs));
-  const domain = timesMs.length === 0
-    ? [0, emptyMs]
-    : [Math.min(...timesMs), Math.min(Math.max(...timesMs) + 1, reachMs)];
+  // It begins at 0, because a stall is drawn as a length.
+  const domain = [0, timesMs.length === 0 ? emptyMs : Math.min(Math.max(...timesMs) + 1, reachMs)];
   const laterWidth = (LATER_COLUMN_COUNT + 1) * dotWidth;
   const endX = Math.max(width - laterWidth - 2 * dotWidth, 2 * dotWidth);
   const markCount = Math.max(3, Math.min(6, Math.floor(endX / MARK_SPACING)));

@@ -16,6 +16,14 @@ export const crashesZh: CrashesStrings = {
     `${time(medianMs)}选出新领导者（中位数）。最慢的一成：${orMore(slowTenthMs)}。`,
   noLeader: (count, limitMs) => `${CRASH_COUNT} 次里有 ${count} 次过了 ${limitMs / 1000} 秒仍没有领导者。`,
   moreTerms: (count) => `${CRASH_COUNT} 次崩溃里有 ${count} 次用了不止一个任期。`,
+  stalling: "正在让领导者卡顿……",
+  stall: (ms) =>
+    ms === null
+      ? "即使没有卡顿，领导者也未必保得住。"
+      : Number.isFinite(ms)
+      ? `领导者卡顿 ${time(ms)}以内不会引发选举。`
+      : "领导者卡顿多久都不会引发选举。",
+  whyASecond: "慢磁盘和繁忙的机器都会让领导者卡顿，所以 etcd 默认的选举超时长达 1 秒。",
   noQuorum: "这个集群少了领导者就凑不够法定人数。",
 
   sentence: (words) => `${words}。`,
@@ -41,11 +49,13 @@ export const crashesZh: CrashesStrings = {
 
   moreTermsKey: "次不止一个任期",
   noLeaderKey: "次没有领导者",
+  stallKey: "可卡顿",
+  stallFigure: (ms) => ms === null ? time(0) : Number.isFinite(ms) ? time(ms) : "任意久",
   median: "中位数",
   slowTenth: "最慢的一成",
   time,
   orMore,
-  axis: "故障转移（毫秒）",
+  axis: "时间（毫秒）",
   later: "更久",
   hint: "每个点是一次崩溃。点击一个点，或使用方向键。",
   keys: "左右方向键按耗时逐个选择。End 键选中最慢的一次，Enter 键播放。",

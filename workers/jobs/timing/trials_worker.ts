@@ -6,6 +6,7 @@ import {
   crashLeader,
   type Failover,
   failoverLimitMs,
+  longestStallMs,
   type QuietMinute,
   watchQuietMinute,
 } from "#core/teaching/timing/failover_trials.ts";
@@ -15,7 +16,8 @@ import { serveJobs, withReports } from "../serve_jobs.ts";
 export interface TrialResults {
   readonly failovers: readonly Failover[];
   readonly limitMs: number;
-  /** It comes last. */
+  /** As `longestStallMs` gives it. These two come last. */
+  readonly stallMs?: number | null;
   readonly quietMinute?: QuietMinute;
 }
 
@@ -26,11 +28,15 @@ function* trials(experiment: Experiment): Generator<TrialResults, TrialResults> 
   const setup = { settings: settingsOf(plan), change };
   const failovers: Failover[] = [];
   const limitMs = failoverLimitMs(setup);
-  for (let at = 0; at < CRASH_COUNT; at++) {
-    failovers.push(crashLeader(setup, experiment.seed + at));
+  const seeds = Array.from({ length: CRASH_COUNT }, (_, at) => experiment.seed + at);
+  for (const seed of seeds) {
+    failovers.push(crashLeader(setup, seed));
     yield { failovers, limitMs };
   }
-  return { failovers, limitMs, quietMinute: watchQuietMinute(setup, experiment.seed) };
+  const search = longestStallMs(setup, seeds);
+  let step = search.next();
+  for (; !step.done; step = search.next()) yield { failovers, limitMs };
+  return { failovers, limitMs, stallMs: step.value, quietMinute: watchQuietMinute(setup, experiment.seed) };
 }
 
 const JOBS = {
