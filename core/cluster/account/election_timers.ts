@@ -9,12 +9,17 @@ import { hasNoSpread } from "../actions/timing_changes.ts";
 import type { DeliveryNote } from "../network/deliveries.ts";
 import type { KnownCluster } from "./known_cluster.ts";
 import type { Ledger } from "./ledger.ts";
-import type { CampaignCause } from "./lines.ts";
+import type { CampaignCause, TieBreak } from "./lines.ts";
 
 export class ElectionTimers {
   readonly #clock: Pick<Ledger, "nowMs">;
   readonly #cluster: KnownCluster;
   readonly #startsMs = new Map<MemberId, number>();
+  /** When each member's timer last ran out, and when all timers had started by then. */
+  readonly #expiries = new Map<
+    MemberId,
+    { readonly atMs: number; readonly startsMs: Map<MemberId, number> }
+  >();
   readonly #deadlinesTicks = new Map<MemberId, number>();
 
   constructor(clock: Pick<Ledger, "nowMs">, cluster: KnownCluster) {
@@ -47,10 +52,30 @@ export class ElectionTimers {
   /** Call this before `take` gets the campaign's event. */
   causeOf(member: MemberId, cause: RoleCause): CampaignCause {
     if (cause.kind !== "timer") return cause;
+    this.#expiries.set(member, { atMs: this.#clock.nowMs, startsMs: new Map(this.#startsMs) });
     const startMs = this.#startsMs.get(member);
     return startMs === undefined
       ? { kind: "timer", waitedMs: this.#cluster.durationMs(member, cause.waitedTicks), isEstimate: true }
       : { kind: "timer", waitedMs: Math.round(this.#clock.nowMs - startMs) };
+  }
+
+  /**
+   * For a winner whose timer began its campaign. Null unless all timeouts are equal.
+   * @param preCandidates those of its voters that were in a pre-vote of their own.
+   */
+  tieBreakOf(
+    winner: MemberId,
+    { voters, preCandidates }: Record<"voters" | "preCandidates", readonly MemberId[]>,
+  ): TieBreak | null {
+    const own = this.#expiries.get(winner);
+    if (own === undefined || !hasNoSpread(this.#cluster.timing)) return null;
+    const equals = voters.filter((voter) => this.timeoutMs(voter) === this.timeoutMs(winner));
+    const tied = equals.filter((voter) => this.#expiries.get(voter)?.atMs === own.atMs);
+    const slower = tied.find((voter) => preCandidates.includes(voter));
+    if (slower !== undefined) return { kind: "preVote", voter: slower };
+    const leadOver = (voter: MemberId) => own.startsMs.get(voter)! - own.startsMs.get(winner)!;
+    const voter = equals.find((one) => !tied.includes(one) && leadOver(one) > 0);
+    return voter === undefined ? null : { kind: "headStart", voter, ms: Math.ceil(leadOver(voter)) };
   }
 
   /** The longest that the member's present timeout can take; null if its draw is not in the recording. */

@@ -34,6 +34,7 @@ export class TimingOracle {
         this.#wait(outcome.member, { why, expiredAtMs: line.fromMs });
       }
       if (outcome.result.kind === "won") this.#leaderless(outcome.term, text);
+      if (outcome.result.kind === "won" && outcome.result.tieBreak) this.checkTieBreak(line);
     } else if (outcome.kind === "failedElections") {
       const rounds = this.#wire.rounds.filter(({ atMs }) => line.fromMs <= atMs && atMs < line.atMs);
       assertStates(text, line.atMs - rounds[0]!.atMs, 2 * DISK_MS);
@@ -85,6 +86,25 @@ export class TimingOracle {
     assert(restarts.some(({ atMs }) => atMs === expiredAtMs), "no timer ran out then");
     assert.equal(Number(waitedMs), expiredAtMs - restarts.findLast(({ atMs }) => atMs < expiredAtMs)!.atMs);
     this.#checked.add(this.#wire.run.sim.tickEveryMs(member) < 30 ? "wait under a fast clock" : "wait");
+  }
+
+  checkTieBreak({ outcome, fromMs: expiredAtMs }: Line): void {
+    const { member: winner, term, result: { tieBreak: tie } } = outcome;
+    const { restarts, sent } = this.#wire;
+    const startOf = (member: MemberId) =>
+      restarts.findLast((one) => one.member === member && one.atMs < expiredAtMs)!.atMs;
+    const hasTied = restarts.some(({ member, atMs }) => member === tie.voter && atMs === expiredAtMs) &&
+      sent.some(({ kind, from, sentAtMs }) =>
+        kind === "preVote" && from === tie.voter && sentAtMs === expiredAtMs
+      );
+    assert(
+      sent.some((one) =>
+        one.kind === "voteReply" && one.from === tie.voter && one.term === term && !one.reject
+      ),
+    );
+    assert.equal(hasTied, tie.kind === "preVote");
+    if (tie.kind === "headStart") assert.equal(tie.ms, startOf(tie.voter) - startOf(winner));
+    this.#checked.add(`tie ${tie.kind}`);
   }
 
   #leaderless(term: number, text: string): void {

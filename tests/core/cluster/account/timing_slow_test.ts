@@ -38,6 +38,37 @@ Deno.test("so do they after a change of the whole cluster's timing", () => {
   assert.deepEqual(causes.filter((claim) => !checked.has(claim)), [], "claims that no run made");
 });
 
+Deno.test("each leader that equal timeouts elect has what broke the tie, and the wire confirms it", () => {
+  const checked = new Set<string>();
+  for (let seed = 1; seed <= 60; seed++) {
+    const wire = new Wire(), oracle = new TimingOracle(wire, checked);
+    const plan = { seed, size: seed % 3 === 0 ? 5 : 3, rules: "etcd", behaviour: BEHAVIOUR } as const;
+    const { run, builder } = new AccountedRun(plan, wire.listener);
+    wire.run = run;
+    for (const id of run.sim.ids) wire.read(id);
+    const passTo = (ms: number) => {
+      while (run.nowMs < ms) wire.step();
+    };
+    passTo(1_000);
+    // Beside a short round trip, the messages' jitter can decide a pre-vote.
+    run.act({
+      kind: "timing",
+      settings: { electionTicks: [6, 6], ...(seed % 2 === 0 && { roundTripMs: 4 }) },
+    });
+    passTo(1_200 + 7 * seed);
+    run.act({ kind: "crash", member: run.sim.leader()! });
+
+    passTo(3_000);
+
+    for (const line of builder.account.sections.at(-1)!.lines) {
+      if (line.outcome.kind !== "election" || line.outcome.result.kind !== "won") continue;
+      assert(line.outcome.result.tieBreak, `seed ${seed}`);
+      oracle.checkTieBreak(line);
+    }
+  }
+  assert.deepEqual([...checked].sort(), ["tie headStart", "tie preVote"]);
+});
+
 Deno.test("with loss and a slow heartbeat together, leaders that do not last have a cause", () => {
   const lossAndSlowHeartbeat = ({ act }: Scene) =>
     act([{ kind: "timing", settings: { heartbeatTicks: 20, lossPerMille: 200 } }]);

@@ -13,6 +13,7 @@ import type {
   Parts,
   Progress,
   Tally,
+  TieBreak,
 } from "#core/cluster/account/lines.ts";
 import type { LogPosition } from "#core/member/raft/log_position.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
@@ -202,6 +203,13 @@ function loss({ entry, leader, decider }: Omit<Loss, "member" | "how">, n: Names
   }. Every later leader has that log, so the entry can never be committed.`;
 }
 
+function tieBreak(tie: TieBreak, winner: string, n: Names): string {
+  const voter = n.one(tie.voter);
+  return tie.kind === "headStart"
+    ? `The timeouts were equal, but ${voter}’s timer had last restarted ${tie.ms} ms after ${winner}’s. Timers count whole ticks, so that put it at least a tick behind, and broke the tie.`
+    : `${voter}’s timer ran out at the same moment, but ${winner}’s request reached it before it had won its own pre-vote. That broke the tie.`;
+}
+
 function election(
   { member, followsBootstrap, cause, isPreVote, preVoters, last, tally, result }: Election,
   n: Names,
@@ -217,6 +225,7 @@ function election(
     : "";
   return [
     start,
+    result.kind === "won" && result.tieBreak && tieBreak(result.tieBreak, n.one(member), n),
     isPreVote && "A pre-vote asks whether it could win, without raising its term.",
     preVoters.length > 0 && `In a pre-vote, ${n.all(preVoters)} had agreed to an election.`,
     `It needed ${quorum(tally)}${tally.needed === null ? "" : " votes"}. Its log ended at ${position(last)}.`,

@@ -13,6 +13,7 @@ import type {
   Parts,
   Progress,
   Tally,
+  TieBreak,
 } from "#core/cluster/account/lines.ts";
 import { sentenceOf } from "#core/cluster/sentences/sentences.ts";
 import { CHINESE } from "#core/cluster/sentences/sentences_zh.ts";
@@ -180,6 +181,13 @@ function loss({ entry, leader, decider }: Omit<Loss, "member" | "how">, n: Names
   }的日志里没有它。之后的领导者都有这段日志，所以它不可能再被提交。`;
 }
 
+function tieBreak(tie: TieBreak, winner: string, n: Names): string {
+  const voter = n.one(tie.voter);
+  return tie.kind === "headStart"
+    ? `超时虽然相同，但 ${voter} 的计时器上次重置比 ${winner} 晚了 ${tie.ms} 毫秒。计时器按整 tick 计数，它因此至少落后一个 tick，平局就此打破。`
+    : `${voter} 的计时器同时到期，但它还没通过自己的预投票，${winner} 的投票请求就到了，平局就此打破。`;
+}
+
 function election(
   { member, followsBootstrap, cause, isPreVote, preVoters, last, tally, result }: Election,
   n: Names,
@@ -195,6 +203,7 @@ function election(
     : "";
   return [
     start,
+    result.kind === "won" && result.tieBreak && tieBreak(result.tieBreak, n.one(member), n),
     isPreVote && "预投票只试探能否当选，不增加任期。",
     preVoters.length > 0 && `${n.all(preVoters)} 在预投票中同意了这次选举。`,
     `它需要${quorum(tally)}的支持。它的日志止于${position(last)}。`,
