@@ -28,6 +28,8 @@ const press = (page: Page, tool: string) => page.locator(`[data-tool=${tool}]`).
 const chaptersOf = (page: Page) =>
   page.locator("[data-section]").evaluateAll((all) => all.map((one) => one.getAttribute("data-section")));
 
+const titlesOf = (page: Page) => page.locator("[data-chapter] b").allInnerTexts();
+
 const storyOf = (page: Page) =>
   page.evaluate(() => [
     // Only the sender's headings say "You".
@@ -92,16 +94,18 @@ const MOVES: Record<string, (page: Page, prng: Prng, walker: Walker) => Promise<
     await step(page, "ArrowRight");
   },
   async actAndUndo(page, prng) {
-    const titles = () => page.locator("[data-chapter] b").allInnerTexts();
+    const titles = () => titlesOf(page);
     for (let round = 0; round < 3; round++) {
       // The second action shares its moment with the first.
       const earlier = await titles();
       await page.keyboard.press("c");
       await assertShown(async () => `${await titles()}` !== `${earlier}`, true);
+      await assertNewestIsCurrent(page);
       const before = await titles();
       const hasLeader = await page.evaluate(() => flotilla.leader() !== null);
       await page.keyboard.press(prng.pick(hasLeader ? ["c", "g", "x", "z", "r", "d"] : ["c", "g"]));
       await assertShown(async () => `${await titles()}` !== `${before}`, true);
+      await assertNewestIsCurrent(page);
       if (prng.chance(500)) await playFor(page, 300);
 
       await page.keyboard.press("u");
@@ -110,6 +114,22 @@ const MOVES: Record<string, (page: Page, prng: Prng, walker: Walker) => Promise<
       await assertShown(titles, before);
     }
     await step(page, "ArrowRight");
+  },
+  async actInAnEarlierChapter(page, prng) {
+    await page.keyboard.press("c");
+    await step(page, "ArrowRight");
+    const before = await titlesOf(page);
+    await page.locator("[data-chapter]").nth(prng.between(1, before.length - 1)).click();
+    await page.locator("[data-clock=paused]").waitFor();
+    const letter = await page.evaluate(() => flotilla.run().letter);
+
+    await page.keyboard.press("g");
+
+    await page.waitForFunction((letter) => flotilla.run().letter !== letter, letter);
+    await assertNewestIsCurrent(page, /^You read/);
+    await page.keyboard.press("u");
+    await assertShown(() => titlesOf(page), before);
+    await goLive(page);
   },
   async backAndForth(page) {
     const atMs = await nowOf(page);
@@ -184,6 +204,7 @@ export async function walkPage(page: Page, seed: number, walker: Walker): Promis
   const move = async (name: string) => {
     const before = await chaptersOf(page);
     await MOVES[name](page, prng, walker);
+    await assertNewestIsCurrent(page);
     // A reload checks the run that it keeps, and Undo leaves an action behind on purpose.
     if (name !== "reload" && name !== "undo") {
       assert.deepEqual((await chaptersOf(page)).slice(0, before.length), before);
@@ -207,6 +228,17 @@ async function keptChaptersOf(page: Page): Promise<readonly string[]> {
     return [...document.querySelectorAll("[data-section]")].map((one) => one.getAttribute("data-section"));
   });
   return await chapters.jsonValue();
+}
+
+async function assertNewestIsCurrent(page: Page, title = /./): Promise<void> {
+  const newest = () =>
+    page.locator("[data-chapter]").last().evaluate((
+      one,
+    ) => [one.hasAttribute("aria-current"), one.querySelector("b")!.textContent]);
+  await assertShown(async () => {
+    const [isCurrent, text] = await newest();
+    return (isCurrent && title.test(text.trim())) || `the newest chapter is "${text}", current: ${isCurrent}`;
+  }, true);
 }
 
 async function pause(page: Page): Promise<void> {

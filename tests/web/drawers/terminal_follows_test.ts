@@ -4,7 +4,7 @@
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { pageTest } from "../../support/in_process.ts";
-import { accountOf } from "../../support/page_parts.ts";
+import { accountOf, alertsOf } from "../../support/page_parts.ts";
 import { expect } from "../../support/shown.ts";
 import { expectOutput, openTerminal, type } from "./terminal_steps.ts";
 
@@ -122,3 +122,57 @@ pageTest("a lease says how long it takes, and --lease and --rev are named", "sit
   await page.getByRole("button", { name: "k", exact: true }).click();
   await page.getByText("this key has a lease").waitFor();
 });
+
+pageTest(
+  "Undo passes over a command that only asks, and over a running keep-alive",
+  "site",
+  async ({ page }) => {
+    await openTerminal(page);
+    await type(page, "lease grant 2");
+    await expectOutput(page, "granted");
+    const lease = /lease (\w+) granted/.exec(await screenOf(page).innerText())![1];
+    await type(page, "put y 1");
+    await expectOutput(page, "OK");
+    await type(page, "member list");
+    await expectOutput(page, "started");
+    await type(page, `lease keep-alive ${lease}`);
+    await expectOutput(page, "keepalived");
+
+    await page.locator("[data-tool=undo]").click();
+
+    await expect(alertsOf(page)).toContainText(/Undone: You wrote y=1/);
+    await expect(accountOf(page).getByText("y=1")).toHaveCount(0);
+    await page.locator("[data-tool=undo]").click();
+    await expect(alertsOf(page)).toContainText(/Undone: .*lease grant/);
+  },
+);
+
+pageTest(
+  "Undo names a change without a chapter as it was typed",
+  "site",
+  async ({ page }) => {
+    await openTerminal(page);
+    await type(page, "defrag");
+    await expectOutput(page, "Finished");
+
+    await page.locator("[data-tool=undo]").click();
+
+    await expect(alertsOf(page)).toContainText("Undone: etcdctl defrag");
+  },
+);
+
+pageTest(
+  "the terminal starts on a member that runs, and says when its own has stopped",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/run?s=1&n=5`);
+    await page.locator("[data-member=infra1]").waitFor();
+    await page.evaluate(() => flotilla.crash("infra1"));
+
+    await page.keyboard.press("k");
+
+    await page.getByText("linearizable: needs a quorum").waitFor();
+    await page.evaluate(() => flotilla.crash("infra2"));
+    await page.getByText("fails here: this member is not running").waitFor();
+  },
+);

@@ -128,6 +128,7 @@ function connect(session: Session): void {
 
   player.controlled.on(() => firstRun.touched());
   presses.pressed.on(() => firstRun.touched());
+  presses.pressed.on(() => player.leaveChapter());
   monitor.acted.on(() => recovery.close());
   recorders.requestsChanged.on(() => display.invalidate());
 

@@ -132,7 +132,7 @@ const crashLabel = $derived.by(() => {
           type="button"
           class="btn"
           data-tool="undo"
-          title={undoable && text.undoTitle(undoName(undoable, page))}
+          title={undoable && text.undoTitle(undoName(undoable, { page, presses }))}
           aria-disabled={undoable === null}
           onclick={() => page.act(undoWithNotice({ page, operator, presses }))}>
           {text.undo}

@@ -13,7 +13,7 @@ export async function undoWithNotice(
   const { count } = presses;
   const endMs = performance.now() + NOTICE_MS;
   operator.noticeWhile(
-    () => page.text.watch.undone(undoName(undone, page)),
+    () => page.text.watch.undone(undoName(undone, { page, presses })),
     () => presses.count === count && performance.now() < endMs,
   );
 }

@@ -10,6 +10,7 @@ import { plural } from "#web/watch/text/situation_en.ts";
 export type SuggestionReason =
   | "whoLeads"
   | "failsHere"
+  | "isDown"
   | "reads"
   | "ownCopy"
   | "history"
@@ -60,10 +61,12 @@ export const drawersPanelsEn = {
     downloaded: (name: string) => `${name} is in your downloads: a real etcd can be restored from it`,
     twin: "On a real cluster",
     twinWhy: "The equivalent of your last action:",
+    twinFirst: "This lists its members:",
     worth: "Worth trying now",
     tries: {
       whoLeads: "shows the leader",
       failsHere: "fails here: no quorum",
+      isDown: "fails here: this member is not running",
       reads: "linearizable: needs a quorum",
       ownCopy: "serializable: may be stale",
       history: "every change so far",

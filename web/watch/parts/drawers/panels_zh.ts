@@ -44,10 +44,12 @@ export const drawersPanelsZh: typeof drawersPanelsEn = {
     downloaded: (name: string) => `${name} 已下载：真正的 etcd 可以从它恢复`,
     twin: "在真实的集群上",
     twinWhy: "刚才做的事，在那里要这样输入：",
+    twinFirst: "在那里，这样列出成员：",
     worth: "现在值得一试",
     tries: {
       whoLeads: "显示领导者",
       failsHere: "这里会失败：连不上多数成员",
+      isDown: "这里会失败：这个成员没有在运行",
       reads: "线性一致读",
       ownCopy: "串行读，可能读到旧值",
       history: "至今的每一次变化",

@@ -37,7 +37,7 @@ export class Player {
   isAutoSpeed = $state(true);
   /** How the last step ended, until the run plays again. */
   lastStep: "change" | "nothing" | null = $state(null);
-  /** The chapter that was opened last. Several can begin at one moment. */
+  /** The chapter that was opened last, until the next action. Several can begin at one moment. */
   chapterId: number | null = $state(null);
   /** Another run has come on the stage. Subscribers have not received its first frame yet. */
   readonly entered = new Emitter<Lane>();
@@ -198,6 +198,11 @@ export class Player {
       await cluster.advance?.(ms);
     }
     this.notify();
+  }
+
+  /** The chapter of an action is the current one, even if the one that was opened has the same moment. */
+  leaveChapter(): void {
+    this.chapterId = null;
   }
 
   async toggle(): Promise<void> {

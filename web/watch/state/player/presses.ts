@@ -14,15 +14,23 @@ export class Presses {
   readonly pressed = new Emitter();
 
   readonly #player: Pick<Player, "kind">;
+  #typed: readonly { readonly id: number; readonly line: string }[] = [];
   #repeats: readonly { readonly id: number; readonly repeat: Repeat }[] = [];
 
   constructor(player: Pick<Player, "kind">) {
     this.#player = player;
   }
 
-  nextId(): number {
+  /** @param line the command, if it was typed. */
+  nextId(line?: string): number {
     this.pressed.emit();
-    return ++this.count;
+    const id = ++this.count;
+    if (line !== undefined) this.#typed = [...this.#typed, { id, line }].slice(-REPEAT_COUNT_MAX);
+    return id;
+  }
+
+  lineOf(id: number | null): string | undefined {
+    return this.#typed.find((typed) => typed.id === id)?.line;
   }
 
   /** Call this with each part of an action. */

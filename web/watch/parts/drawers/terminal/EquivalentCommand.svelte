@@ -43,7 +43,7 @@ const suggestions = $derived(suggestedCommands(display.frame, terminal.endpoint)
 
 <aside class="twin can-shrink overflows ruled-left" aria-label={text.twin}>
   <h2 class="text-md">{text.twin}</h2>
-  <p class="sub mb-8">{text.twinWhy}</p>
+  <p class="sub mb-8">{done === null && terminal.lastCommand === null ? text.twinFirst : text.twinWhy}</p>
   <CopyBlock {command} copied={withoutRemark(command)} text={strings.copy} />
   <h2 class="next text-md mt-20">{text.worth}</h2>
   <ul class="plain-list mt-4">

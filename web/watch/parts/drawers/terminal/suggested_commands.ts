@@ -15,15 +15,16 @@ export function suggestedCommands(frame: ClusterFrame, at: string): readonly Com
   const asked = memberByName(frame, at);
   const leader = workingLeader(frame);
   const { quorumGroup } = connectivity(frame);
-  const inQuorum = asked !== undefined && isUp(asked) &&
+  const isRunning = asked !== undefined && isUp(asked);
+  const inQuorum = isRunning &&
     (quorumGroup?.indexes.some((index) => frame.members[index]!.id === asked.id) ?? false);
   const other = frame.members.find((member) => member.id !== leader?.id && isUp(member));
   const stopped = frame.members.findIndex(({ state }) => state === "stopped");
   const tries: (CommandSuggestion | null)[] = [
     stopped < 0 ? null : { command: `goreman run start etcd${stopped + 1}`, why: "back" },
     { command: "etcdctl endpoint status --cluster -w table", why: "whoLeads" },
-    inQuorum ? { command: "etcdctl get x", why: "reads" } : { command: "etcdctl get x", why: "failsHere" },
-    inQuorum ? null : { command: "etcdctl get x --consistency=s", why: "ownCopy" },
+    { command: "etcdctl get x", why: inQuorum ? "reads" : isRunning ? "failsHere" : "isDown" },
+    inQuorum || !isRunning ? null : { command: "etcdctl get x --consistency=s", why: "ownCopy" },
     { command: "etcdctl watch x --rev=1", why: "history" },
     leader === null || other === undefined || asked?.id !== leader.id
       ? null

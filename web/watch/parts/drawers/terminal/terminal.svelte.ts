@@ -23,6 +23,8 @@ import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
 import { panelStrings } from "#web/text/panels.ts";
 import { isUp, leaderOf, memberByName } from "#core/cluster/frame/reading.ts";
 import { lessonCommandsFor } from "./lesson_commands.ts";
+import { isQuery } from "./queries.ts";
+import { FOLLOW_UP } from "#core/cluster/actions/operator_event.ts";
 import { LineInput } from "#web/kit/terminal/line_input.svelte.ts";
 import { saveFile } from "#web/kit/save_file.ts";
 import type { Session } from "#web/watch/state/session.ts";
@@ -53,6 +55,7 @@ type LeftBehind = "request" | "recording" | "cluster";
 
 /** The state of one running command. Another part of the page can run a job alongside the terminal's own. */
 class Job {
+  readonly line: string;
   /** A command is one action, however many requests it sends. */
   pressId: number | null = null;
   isOver = false;
@@ -74,7 +77,8 @@ class Job {
   /** Called when a command that runs until it is interrupted has been accepted. */
   onAccepted: (() => void) | null = null;
 
-  constructor() {
+  constructor(line: string) {
+    this.line = line;
     // Nothing awaits it between two steps.
     this.interruption.promise.catch(() => {});
   }
@@ -111,7 +115,7 @@ export class Terminal extends LineInput {
     super(HISTORY_KEY);
     this.#deps = deps;
     const { frame } = deps.player;
-    this.endpoint = leaderOf(frame)?.name ?? frame.members[0]?.name ?? "";
+    this.endpoint = firstEndpointIn(frame);
     this.#print("note", greeting);
   }
 
@@ -160,7 +164,7 @@ export class Terminal extends LineInput {
   keepEndpointIn(frame: ClusterFrame): void {
     const { members } = frame, gone = this.endpoint;
     if (members.length === 0 || members.some(({ name }) => name === gone)) return;
-    this.endpoint = (leaderOf(frame) ?? members.find(isUp) ?? members[0]!).name;
+    this.endpoint = firstEndpointIn(frame);
     if (gone !== "") this.#print("note", `# ${this.#text.endpointMoved(gone, this.endpoint)}`);
   }
 
@@ -250,7 +254,7 @@ export class Terminal extends LineInput {
       return this.#runPending();
     }
     const previous = this.lastCommand, command = { line: withProgram(line), atMs: this.#deps.player.now() };
-    const job = new Job();
+    const job = new Job(command.line);
     job.onAccepted = () => this.lastCommand = command;
     this.#foreground ??= job;
     this.#jobs.add(job);
@@ -345,10 +349,8 @@ export class Terminal extends LineInput {
     }
     const beganMs = this.#deps.player.now();
     try {
-      const response = await this.#deps.clients.request("shell", member.name, request, {
-        id: this.#pressIdOf(job),
-        isLast: true,
-      });
+      const press = isQuery(request) ? FOLLOW_UP : { id: this.#pressIdOf(job), isLast: true };
+      const response = await this.#deps.clients.request("shell", member.name, request, press);
       const result = isEtcdError(response) ? null : response.result;
       if (result?.kind === "leaseGrant" || result?.kind === "leaseTimeToLive") job.leaseTtl = result.ttl;
       return { kind: "answered", response, tookMs: this.#deps.player.now() - beganMs };
@@ -359,7 +361,7 @@ export class Terminal extends LineInput {
   }
 
   #pressIdOf(job: Job): number {
-    return job.pressId ??= this.#deps.presses.nextId();
+    return job.pressId ??= this.#deps.presses.nextId(job.line);
   }
 
   #nextLine(prompt: string, job: Job): Promise<string | null> {
@@ -488,6 +490,10 @@ export class Terminal extends LineInput {
   #print(kind: TerminalLine["kind"], text: string): void {
     this.lines = [...this.lines, { id: this.#nextId++, kind, text }].slice(-LINES_MAX);
   }
+}
+
+function firstEndpointIn(frame: ClusterFrame): string {
+  return (leaderOf(frame) ?? frame.members.find(isUp) ?? frame.members[0])?.name ?? "";
 }
 
 function whyLeftBehind(
