@@ -16,6 +16,7 @@ import { embedZh } from "./zh.ts";
 import EmbedPage from "./EmbedPage.svelte";
 import { openSubject, playSubject, type Subject } from "./subject.ts";
 import "../kit/style/kit.css";
+import { asClause } from "#core/base/sentence.ts";
 import { reasonOf } from "#core/base/reason.ts";
 
 export async function startEmbed(): Promise<void> {
@@ -34,7 +35,7 @@ export async function startEmbed(): Promise<void> {
   try {
     subject = await openSubject(session, subjectPlace(address), text);
   } catch (cause) {
-    error = text.failed(settings.text.reason(reasonOf(cause)).replace(/[.。]$/, ""));
+    error = text.failed(asClause(settings.text.reason(reasonOf(cause))));
   }
   // Readers cannot correct the embed, so they still get its subject.
   const mistake = sideMistakeIn(address);

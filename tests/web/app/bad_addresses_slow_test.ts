@@ -47,6 +47,10 @@ for (const pageName of PAGE_NAMES) {
       const messages = await messagesAt(page, url + address);
       const isSilent = messages.every((message) => [...usual, ...ofDefault].includes(message));
       if (isSilent) silent.push(address.slice(0, 200));
+      assert.doesNotMatch(messages.join(" "), /[a-z0-9]\.\.(\s|$)/, `a doubled full stop at ${address}`);
+      for (const why of await page.locator("[data-mistake]").allInnerTexts()) {
+        assert.match(why, /^([^a-z]|etcd|\w+\d).*[.?]$/s, `no sentence at ${address}`);
+      }
     };
 
     for (const address of WORKING.filter(isOwn)) {

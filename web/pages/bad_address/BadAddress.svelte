@@ -14,7 +14,7 @@ const text = $derived(badAddressText(page));
     <h1 class="column-title">{text.title}</h1>
     <div class="text-lg mt-12 break-anywhere" role="alert">
       <p><code class="mono bold text-lg" translate="no">{shortText(mistake)}</code></p>
-      <p>{faultSentence(mistake.fault, page)}</p>
+      <p data-mistake>{faultSentence(mistake.fault, page)}</p>
     </div>
     <p class="mt-24"><a class="btn" href={mistake.restHash}>{text.without}</a></p>
   </main>

@@ -1,6 +1,7 @@
 // Phrases a mistake in an address.
 
 import { nearestWord } from "#core/base/nearest_word.ts";
+import { asSentence } from "#core/base/sentence.ts";
 import type { Fault, Mistake } from "#web/addresses/address_form.ts";
 import type { Page } from "#web/app/page.svelte.ts";
 import { badAddressEn, type BadAddressStrings } from "./en.ts";
@@ -40,9 +41,9 @@ export function faultSentence(fault: Fault, page: Page): string {
     case "notPrinted":
       return text.notPrinted(fault.command);
     case "refused":
-      return page.text.reason(fault.why);
+      return asSentence(page.text.reason(fault.why));
     case "explained":
-      return fault.sentences[page.language];
+      return asSentence(fault.sentences[page.language]);
   }
 }
 

@@ -112,7 +112,7 @@ function nameWish(
   measure: MeasureText,
 ): Wish {
   const { layout } = ground;
-  const { labelSide } = layout.places[index]!;
+  const { labelSide, x } = layout.places[index]!;
   const name = blockOf(
     [{ text: attempt.texts[index]!, fontSize: attempt.fontSize, style: "strong" }],
     measure,
@@ -121,7 +121,10 @@ function nameWish(
   function* spots(size: Size): Iterable<Spot> {
     yield* homesOf(index, ground, size);
     if (attempt.reach === "home" || (attempt.roleWidth > 0 && ground.sites)) return;
-    yield* closeTo(index, layout, size);
+    for (const spot of closeTo(index, layout, size)) {
+      // The name is at the left end, so the room for its role must not lie between it and the disc.
+      if (roleWidth === 0 || spot.x + size.width / 2 - roleWidth / 2 >= x - layout.discRadius) yield spot;
+    }
     if (attempt.reach !== "close") yield* apartFrom(index, layout, size);
     if (attempt.reach === "anywhere") yield* anywhere(layout.places[index]!, ground);
   }

@@ -152,6 +152,8 @@ header {
 }
 .ruler {
   isolation: isolate;
+  /* Room for the first field's focus ring, under the header. */
+  margin-top: var(--s-4);
 }
 .mark {
   position: absolute;

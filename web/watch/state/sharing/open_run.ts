@@ -1,6 +1,7 @@
 // Opens a run from a link or a file in two steps: loading changes nothing, and staging is synchronous.
 
 import { verbatim } from "#core/base/reason.ts";
+import { asClause } from "#core/base/sentence.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { playablePart } from "#core/cluster/timeline/saved_runs/playable_part.ts";
 import {
@@ -91,7 +92,7 @@ export function paused(run: SimRun): SimulatedCluster {
 function refuse(reading: Exclude<RunReading, { kind: "run" }>): StageRun {
   const why = reading.kind === "broken" ? reading.why : verbatim("");
   return ({ page }) => {
-    page.notice = () => page.text.runs.notOpened[reading.kind](page.text.reason(why));
+    page.notice = () => page.text.runs.notOpened[reading.kind](asClause(page.text.reason(why)));
     return null;
   };
 }
