@@ -7,7 +7,7 @@ import { isPair, type NamedRoundTrips, pairKey, type Said } from "./said.ts";
 const SLIP_LENGTH_MAX = 2;
 
 export class NameCorrections {
-  /** From before the typing began, so that the names on the way from "cloud" to "cairo" pass nothing on. */
+  /** From before the typing began, so that the half-typed names between cloud and cairo pass nothing on. */
   #entered: Pick<Said, "sites" | "roundTrips"> = { sites: [], roundTrips: new Map() };
   #lastResult: NamedRoundTrips | null = null;
 
