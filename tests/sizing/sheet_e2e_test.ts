@@ -56,6 +56,10 @@ browserTest(
       /^\*\*Run five[^]*\| One follower \| 4 \| 7 \|[^]*--verify/,
     );
 
+    await page.setViewportSize({ width: 390, height: 768 });
+    const label = await page.getByRole("rowheader", { name: "One follower" }).boundingBox();
+    assert.ok(label.width > label.height, "a loss is readable on a phone");
+
     await page.getByRole("link", { name: "Set it up" }).click();
     await press(page, "For production");
     for (const width of [1280, 1024, 390]) {

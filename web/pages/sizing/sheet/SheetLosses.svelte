@@ -124,7 +124,9 @@ td {
       gap: 0 2px;
       padding-top: 2px;
     }
-    .hasEffects tr > :is(th, td) {
+    .hasEffects .loss,
+    .pause,
+    .effect {
       width: auto;
     }
     .hasEffects .all {
