@@ -34,7 +34,7 @@ pageTest(
 );
 
 pageTest("an address that leads nowhere says so", "blank", async ({ page, url }) => {
-  for (const address of ["#/lab/questions", "#/setup/check", "#/sizes"]) {
+  for (const address of ["#/lab/questions", "#/setup/check", "#/sizes", "#/watch/crashe"]) {
     await page.goto(url + address);
 
     await page.locator("[data-notice]").getByText(`There is nothing at ${address},`).waitFor();

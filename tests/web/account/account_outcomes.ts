@@ -78,6 +78,10 @@ export const OUTCOMES: { readonly [One in Outcome as One["kind"]]: readonly Omit
       },
     },
     { ...WON, cause: { kind: "transfer", from: B }, result: { kind: "won", former: null, leaderless: null } },
+    ...([{ kind: "headStart", voter: B, ms: 4 }, { kind: "preVote", voter: B }] as const).map((tieBreak) => ({
+      ...WON,
+      result: { kind: "won", former: null, leaderless: null, tieBreak } as const,
+    })),
     ...(["down", "paused", "stepDown"] as const).map((kind) => ({
       ...WON,
       cause: { kind: "timer", waitedMs: 210, isEstimate: true } as const,

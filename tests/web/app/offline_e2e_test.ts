@@ -26,7 +26,7 @@ browserTest("the site opens from its copy without its server, below any folder",
   try {
     const page = await visitor.newPage();
     listenForComplaints(page, complaints);
-    await page.goto(server.url);
+    await page.goto(`${server.url}#/lab`);
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
     assert.equal(
       await page.evaluate(async () => (await navigator.serviceWorker.ready).scope),
@@ -35,6 +35,9 @@ browserTest("the site opens from its copy without its server, below any folder",
     assert.deepEqual(complaints, []);
 
     await server.close();
+    // Sizing has loaded none of Watch.
+    await page.getByRole("link", { name: "Watch", exact: true }).click();
+    await page.locator("[data-role=leader]").first().waitFor();
     await page.goto(`${server.url}?lang=zh`);
 
     await page.locator("[data-role=leader]").first().waitFor();
