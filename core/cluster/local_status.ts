@@ -15,6 +15,8 @@ export interface ProcessStatus {
     readonly paused: boolean;
     readonly isLearner: boolean;
     readonly process: string;
+    /** It is listed in a Procfile's cluster, but none of that file's processes is known to run it. */
+    readonly isExternal?: boolean;
   }[];
   readonly cuts: readonly LinkCut[];
   /** Injected delays, in addition to the round trips between sites. */
@@ -40,12 +42,16 @@ export interface LocalStatus extends ProcessStatus {
   }[];
   /** The members run in terminals of their own, and apply partitions and delays themselves. */
   readonly isByHand?: boolean;
-  /** They are a Procfile's, and apply partitions and delays themselves. */
+  /** No member has sent its member list yet, so `members` may lack some, and no quorum can be counted. */
+  readonly lacksMemberList?: boolean;
+  /** A member on this machine applies partitions and delays itself. */
   readonly holdsFaults?: boolean;
   /** For the live view: when the relays last cut or mended a link, in milliseconds since 1970. */
   readonly cutAtMs?: number | undefined;
-  /** The client URLs that the user gave to `cluster view`. */
+  /** For `cluster view`: the client URLs that the user gave, or those of the cluster that it has found. */
   readonly endpoints?: readonly string[];
+  /** For `cluster view`: every client URL that the members have listed. */
+  readonly learnedEndpoints?: readonly string[];
   /** For the live view of real etcd: by each client URL, the URL at which the runner answers for that member. */
   readonly bridges?: Readonly<Record<string, string>>;
 }

@@ -8,7 +8,8 @@ import { utf8 } from "#core/base/bytes.ts";
 import { Prng } from "#core/base/prng.ts";
 import { KV } from "#core/member/wire/gen/rpc_pb.ts";
 import { fetchPeerHash } from "#workers/deno/peer/ask_peer.ts";
-import { HandCluster } from "#workers/tools/local_cluster/external/external_cluster.ts";
+import { ExternalCluster } from "#workers/tools/local_cluster/external/external_cluster.ts";
+import { performOnMembers } from "#workers/tools/local_cluster/run/member_request.ts";
 import { eventually, withClient } from "#workers/tools/local_members/member_process.ts";
 import type { Bench } from "../support/tools.ts";
 import { startThrottlingProxy } from "../tcp/peer/throttling_proxy.ts";
@@ -56,9 +57,9 @@ async function revisionAt(place: number): Promise<number> {
 }
 
 async function statusText(): Promise<string> {
-  const cluster = new HandCluster(endpoints.map((endpoint) => `http://${endpoint}`));
+  const cluster = new ExternalCluster(endpoints.map((endpoint) => `http://${endpoint}`));
   await cluster.refresh();
-  return (await cluster.perform(["status"], {})).map(({ text }) => text).join("\n");
+  return (await performOnMembers(cluster, ["status"], {})).map(({ text }) => text).join("\n");
 }
 
 async function restartInTurn(bench: Bench, obstacle: Obstacle): Promise<void> {

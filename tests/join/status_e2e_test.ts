@@ -34,7 +34,7 @@ await privateCases(import.meta, {
 
     await members[0]!.kill();
     await writes(22379);
-    assert.match(await run(bench, "status"), /infra1 +stopped.*\nThe leader is infra[23]/);
+    assert.match(await run(bench, "status"), /infra1 +stopped[^]*\nThe leader is infra[23]/);
   },
 
   async "etcd's members tell their status too"(bench) {
@@ -45,6 +45,7 @@ await privateCases(import.meta, {
 
     assert.deepEqual(members.map(({ running }) => running), [true, true, false]);
     assert.match(leader, /infra[12]/);
+    assert.match(await run(bench, "wait"), /^The leader is infra[12]/);
     assert.match(await run(bench, "isolate infra1"), /take only status.*cluster start/);
   },
 
@@ -54,7 +55,10 @@ await privateCases(import.meta, {
     await etcdctl("localhost:2379", "auth", "enable");
 
     assert.match(await run(bench, "status"), /needs a login.*--user/);
-    assert.match(await run(bench, "status --user root:secret"), /default +running\nThe leader is default/);
+    assert.match(
+      await run(bench, "status --user root:secret"),
+      /default +running, leader\nThe leader is default/,
+    );
     assert.match(await run(bench, "isolate default"), /auth disable/);
   },
 

@@ -2,7 +2,6 @@
 // The live view of the tutorial's own cluster, which has a static list of members and no flag of ours.
 
 import assert from "node:assert/strict";
-import { ClusterOperator } from "#workers/tools/local_cluster/managed/cluster_operator.ts";
 import { PageControl, type Shown } from "#workers/tools/local_cluster/page/page_control.ts";
 import { procfileCluster } from "#workers/tools/local_cluster/procfile/procfile_cluster.ts";
 import { startProcesses } from "#workers/tools/local_cluster/managed/startup.ts";
@@ -54,13 +53,13 @@ const STARTS: Record<string, (bench: Bench) => Promise<Started>> = {
     const lines = COMMANDS.map((command, at) => `etcd${at + 1}: cd '${bench.root}'; exec ${command}\n`);
     Deno.writeTextFileSync(`${bench.root}/Procfile`, lines.join(""));
     let log = "";
-    const cluster = procfileCluster(`${bench.root}/Procfile`, {
+    const operator = await procfileCluster(`${bench.root}/Procfile`, {
       write: (line) => log += `${line}\n`,
       isColoured: false,
     });
+    const { cluster } = operator;
     bench.keep({ kill: () => cluster.close() });
     assert.deepEqual(await startProcesses(cluster, cluster.runner.names, {}), []);
-    const operator = new ClusterOperator(cluster);
     await operator.refresh();
     return { shown: operator, log: () => log };
   },

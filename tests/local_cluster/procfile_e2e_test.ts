@@ -32,7 +32,10 @@ etcdctlTest("the tutorial's Procfile: start, stop one, start it again, Ctrl-C", 
     // The stopped member may have been the leader; requests forwarded to it are lost, the next put finds the
     // new leader.
     await eventually("a put", () => etcdctl(endpoint(1), "--command-timeout=1s", "put", "meanwhile", "2"));
-    assert.equal(await runnerOutput(bench, control, 0, "run", "status"), " etcd1\n*etcd2\n*etcd3\n");
+    assert.match(
+      await runnerOutput(bench, control, 0, "run", "status"),
+      /^ etcd1\n\*etcd2\n\*etcd3\n\ninfra1 +stopped\n[^]*The leader is infra[23]/,
+    );
     assert.match(
       await runnerOutput(bench, control, 1, "run", "stop", "etcd1"),
       /^error: etcd1 does not run$/m,
@@ -59,6 +62,66 @@ etcdctlTest("the tutorial's Procfile: start, stop one, start it again, Ctrl-C", 
       await runnerOutput(bench, control, 1, "run", "list"),
       /^error: no cluster answers "list" on 127.0.0.1:/,
     );
+  });
+});
+
+Deno.test("the members are those of the member list, wherever their settings stand", async () => {
+  await withBench(async (bench) => {
+    const ports = freePorts(5),
+      control = ports[4][0],
+      urls = ports.map((pair) => pair.map((port) => `http://127.0.0.1:${port}`));
+    const settingsOf = (at: number) => ({
+      name: `m${at}`,
+      "listen-client-urls": urls[at][0],
+      "advertise-client-urls": urls[at][0],
+      "listen-peer-urls": urls[at][1],
+      "initial-advertise-peer-urls": urls[at][1],
+    });
+    const list = [0, 1, 2].map((at) => `m${at}=${urls[at][1]}`).join();
+    const textOf = (at: number, line: (name: string, value: string) => string) =>
+      Object.entries(settingsOf(at)).map(([name, value]) => line(name, value)).join("");
+    const files = {
+      ".env": `ETCD_INITIAL_CLUSTER=${list}\nIP=127.0.0.1\n` +
+        `FLAGS="${textOf(0, (name, value) => `--${name} ${value.replace("127.0.0.1", "${IP}")} `)}"\n`,
+      "m1.yml": `initial-cluster: ${list}\n${textOf(1, (name, value) => `${name}: ${value}\n`)}`,
+      "m2.sh": `exec etcd ${textOf(2, (name, value) => `--${name} ${value} `)}`,
+      Procfile: "flags: etcd $FLAGS\nfile: etcd --config-file m1.yml\nscript: sh m2.sh\n" +
+        `front: etcd --proxy=on --listen-client-urls ${urls[3][0]}\napp: echo once >> ran; sleep 1000\n`,
+    };
+    for (const [name, text] of Object.entries(files)) Deno.writeTextFileSync(`${bench.root}/${name}`, text);
+    const run = (code: number, ...words: string[]) => runnerOutput(bench, control, code, "run", ...words);
+    const runner = runCluster(bench, "-p", String(control), "start");
+    await runner.printed(/The cluster is ready[^]*Watch it/);
+
+    await run(0, "stop", "front");
+    await eventually("the script's member", async () => /m2 +running/.test(await run(0, "status")) || null);
+    const { members } = JSON.parse(await run(0, "wait", "--json"));
+    assert.deepEqual(members.map(({ name, process }) => `${name} ${process}`), [
+      "m0 flags",
+      "m1 file",
+      "m2 m2",
+    ]);
+    assert.equal(Deno.readTextFileSync(`${bench.root}/ran`), "once\n");
+    assert.match(await run(1, "fail", "m2"), /no process of this Procfile is known to run m2/);
+    assert.match(await run(0, "fail", "m1"), /m1 +stopped/);
+    assert.match(await run(0, "isolate", "flags"), /m0 is 1 of 3 voters[^]*m2 is 1 of 3 voters/);
+    await runner.kill("SIGTERM");
+  });
+});
+
+Deno.test("a Procfile in which no etcd is found says so, and counts nothing", async () => {
+  await withBench(async (bench) => {
+    const [[control]] = freePorts(1);
+    Deno.writeTextFileSync(`${bench.root}/Procfile`, "app: sleep 1000\n");
+    const runner = runCluster(bench, "-p", String(control), "start");
+    await runner.printed(/Found no etcd in this Procfile/);
+
+    assert.match(
+      await runnerOutput(bench, control, 1, "run", "wait"),
+      /^error: found no etcd in this Procfile\D*$/,
+    );
+    assert.equal(await runnerOutput(bench, control, 0, "run", "status"), "*app\n");
+    await runner.kill("SIGTERM");
   });
 });
 

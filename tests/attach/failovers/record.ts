@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { placementOf } from "#core/cluster/sites/placement.ts";
 import { ClusterOperator } from "#workers/tools/local_cluster/managed/cluster_operator.ts";
 import { LocalCluster } from "#workers/tools/local_cluster/managed/local_cluster.ts";
+import { waitForLeader } from "#workers/tools/local_cluster/readiness.ts";
 import { partsOf } from "#workers/tools/local_cluster/managed/placed_cluster.ts";
 import { startProcesses } from "#workers/tools/local_cluster/managed/startup.ts";
 import { readLines } from "#web/pages/attach/connection/json_lines.ts";
@@ -90,7 +91,7 @@ async function act(kind: string, member: string): Promise<void> {
 }
 
 async function settle(): Promise<void> {
-  await operator.waitForLeader({ timeoutMs: 60_000 });
+  await waitForLeader(operator, { timeoutMs: 60_000 });
   await sleep(REST_MS);
 }
 

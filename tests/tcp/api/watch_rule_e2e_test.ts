@@ -6,7 +6,7 @@ import net from "node:net";
 import { FAULT_PORT_PATH, FAULTS_PATH, NO_FAULTS } from "#core/etcd/link_faults.ts";
 import { denoArguments } from "#workers/command/deno_arguments.js";
 import { TRACE_PATH } from "#workers/deno/api/trace_stream.ts";
-import { askMember, findHandMembers } from "#workers/tools/local_cluster/external/fault_listeners.ts";
+import { askListener, findListeners } from "#workers/tools/local_cluster/external/fault_listeners.ts";
 import { privateCases } from "../../join/private_cases.ts";
 import { type Bench, LINUX, toolTest, withBench } from "../../support/tools.ts";
 import { Authority, type Certificate } from "../credentials/certificates.ts";
@@ -55,8 +55,8 @@ async function statusOf(url: string, client?: Deno.HttpClient, body?: object): P
 
 /** As `cluster run` does it. */
 async function takesFaults(url: string): Promise<boolean> {
-  const [member] = await findHandMembers([url]).catch(() => []);
-  return member !== undefined && await askMember(member, NO_FAULTS) !== null;
+  const [member] = await findListeners([url]).catch(() => []);
+  return member !== undefined && await askListener(member, NO_FAULTS) !== null;
 }
 
 async function plainRelay(port: number, to: number): Promise<void> {

@@ -5,26 +5,23 @@ import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
 import type { Placement } from "#core/cluster/sites/placement.ts";
 import { parsePlacement, printPlacement } from "#core/cluster/sites/placement_text.ts";
 import type { Language } from "#core/base/language.ts";
-import type { Reason } from "#core/base/reason.ts";
 import { pathOf } from "../../command/project.js";
-import type { Login } from "../../deno/client/api_client.ts";
 import { exists } from "../../deno/disk/files.ts";
 import { helpOf } from "../../command/flags/flags.js";
 import { type ArgumentsOf, defineCommand, expect, LANG_FLAG, runTool, UsageError } from "../cli/tool.ts";
-import { ApiCluster, notFoundError } from "./external/api_cluster.ts";
 import { askRunner, CONTROL_PORT, isListening } from "./run/control_port.ts";
 import { ClusterError } from "./text/cluster_error.ts";
 import { ClusterOperator } from "./managed/cluster_operator.ts";
 import { execWithCluster } from "./commands/exec.ts";
-import { HandCluster } from "./external/external_cluster.ts";
+import { voterShortage } from "./readiness.ts";
+import { performOnExternal } from "./run/member_request.ts";
 import { localClusterOf } from "./managed/placed_cluster.ts";
-import { processNamesIn, procfileCluster, procfileOf } from "./procfile/procfile_cluster.ts";
+import { procfileCluster, procfileOf, readProcfile } from "./procfile/procfile_cluster.ts";
 import { loadRoster } from "./managed/roster_file.ts";
 import { VERBS } from "./run/run_request.ts";
 import { runCluster } from "./commands/start.ts";
-import { dataLocation, quorumNote } from "./managed/startup.ts";
+import { dataLocation } from "./managed/startup.ts";
 import { viewCluster } from "./commands/view.ts";
-import type { WaitOptions } from "./client/waiting.ts";
 import { RUN } from "./text/sentences.ts";
 import { phraseIn } from "./text/sentences_zh.ts";
 import { languageAt } from "../../deno/process/language.ts";
@@ -45,7 +42,7 @@ Procfile in this folder, where etcd and bin/etcd stand for Flotilla's member. ch
 exec runs COMMAND against a temporary cluster on free ports, and returns its exit code. COMMAND finds the members
 in $ETCDCTL_ENDPOINTS, and can use run.
 
-view opens the live view of members that you started yourself, by default the one at localhost:2379.
+view opens the live view of members that you started yourself, by default those that run finds.
 
 run controls the cluster from another terminal. A and B are sites, members, or the word leader:
   fail A, recover A      kill its processes, or start them again
@@ -61,7 +58,7 @@ run controls the cluster from another terminal. A and B are sites, members, or t
   list, status           print the processes, or the members with the leader and faults
 
 Members that you started yourself on this machine take isolate, cut, delay, heal, wait and status. etcd's
-own, and those behind a login or client certificates, take only status.`,
+own, and those behind a login or client certificates, take only status and wait.`,
   operandsMax: Infinity,
   takesProgram: true,
   flags: {
@@ -91,7 +88,8 @@ own, and those behind a login or client certificates, take only status.`,
     learner: { help: "run add: add a learner" },
     user: {
       value: "NAME:PASSWORD",
-      help: "run add, promote, remove, status: the login, if authentication is on (default: $ETCDCTL_USER)",
+      help:
+        "run add, promote, remove, status, wait: the login, if authentication is on (default: $ETCDCTL_USER)",
     },
     f: { value: "FILE", help: "the Procfile" },
     p: {
@@ -124,7 +122,11 @@ async function main({ flags, operands, program }: ArgumentsOf<typeof CLUSTER>): 
   try {
     switch (verb) {
       case "check":
-        console.log(`valid procfile detected (${processNamesIn(procfileOf(flags.f)).sort().join(", ")})`);
+        console.log(
+          `valid procfile detected (${
+            readProcfile(procfileOf(flags.f)).entries.map(({ name }) => name).sort().join(", ")
+          })`,
+        );
         return 0;
       case "start":
         return await start(flags, { port, language }, rest, isForEtcd ? passed : []);
@@ -148,7 +150,7 @@ async function main({ flags, operands, program }: ArgumentsOf<typeof CLUSTER>): 
   }
 }
 
-function start(
+async function start(
   flags: Flags,
   { port: controlPort, language }: { port: number; language: Language },
   names: readonly string[],
@@ -165,12 +167,12 @@ function start(
     isPlaced || etcdFlags.length === 0,
     `write etcd's flags in ${file}, or ignore that file with --members 3`,
   );
-  const operator = isPlaced
-    ? placed(flags, etcdFlags)
-    : new ClusterOperator(procfileCluster(file, outputOf(flags)));
+  const operator = isPlaced ? placed(flags, etcdFlags) : await procfileCluster(file, outputOf(flags));
   const { runner, members } = operator.cluster;
   const asked = names.map((name) =>
-    runner.names.includes(name) ? name : members.find((member) => member.name === name)?.process ?? name
+    runner.names.includes(name)
+      ? name
+      : operator.status.members.find((member) => member.name === name)?.process ?? name
   );
   const unknown = asked.filter((name) => !runner.names.includes(name));
   if (unknown.length > 0) {
@@ -178,7 +180,7 @@ function start(
   }
   for (const { name, process } of members) if (asked.includes(process)) operator.refuseIfWiped(name);
   const wiped = members.filter((member) => operator.wiped.has(member)).map(({ process }) => process);
-  return runCluster(operator, {
+  return await runCluster(operator, {
     processes: runner.names.filter((name) => asked.length > 0 ? asked.includes(name) : !wiped.includes(name)),
     controlPort,
     needsPortFlag: flags.p !== null || controlPort === 0,
@@ -213,9 +215,11 @@ function placed(flags: Flags, etcdFlags: readonly string[]): ClusterOperator {
   const { members } = cluster;
   const wiped = roster === null ? [] : members.filter(({ dataDir }) => !exists(dataDir));
   for (const member of wiped) operator.wiped.add(member);
-  if (quorumNote({ members, awake: members.filter((member) => !wiped.includes(member)) }) === "") {
-    return operator;
-  }
+  const withData = operator.status.members.map((one) => ({
+    ...one,
+    running: !operator.status.wiped.includes(one.name),
+  }));
+  if (voterShortage({ members: withData, cuts: [] }) === null) return operator;
   throw new ClusterError(
     `the data of ${operator.status.wiped.join(", ")} is gone, and the other members are not a quorum; ` +
       `move ${dataLocation(cluster)} elsewhere to start over: it may hold the last copy`,
@@ -248,7 +252,7 @@ async function run(
     "--json applies only to run status, run wait and start",
   );
   const switches = (["json", "learner"] as const).filter((name) => flags[name]).map((name) => `--${name}`);
-  const user = ["add", "promote", "remove", "status"].includes(verb)
+  const user = ["add", "promote", "remove", "status", "wait"].includes(verb)
     ? flags.user ?? Deno.env.get("ETCDCTL_USER")
     : null;
   const [, name, password = Deno.env.get("ETCDCTL_PASSWORD") ?? ""] =
@@ -257,31 +261,11 @@ async function run(
   const request = [...words, ...switches], options = { login, language, onWait: console.error };
   const isRunnerMeant = flags.p !== null || Deno.env.has("GOREMAN_RPC_PORT") || !VERBS.includes(verb) ||
     await isListening(port);
-  const byHand = isRunnerMeant ? null : await askHandMembers(request, options);
-  for (const line of byHand?.map(phraseIn(language)) ?? await askRunner(port, request, options)) {
+  const external = isRunnerMeant ? null : await performOnExternal(request, options);
+  for (const line of external?.map(phraseIn(language)) ?? await askRunner(port, request, options)) {
     console.log(line);
   }
   return 0;
-}
-
-/** @returns the lines to print, or null if no member answers. */
-async function askHandMembers(
-  request: readonly string[],
-  options: WaitOptions & { readonly login: Login | undefined },
-): Promise<readonly Reason[] | null> {
-  const isStatus = request[0] === "status";
-  const cluster = await HandCluster.find().catch((error) => {
-    if (!(isStatus && error instanceof ClusterError)) throw error;
-    return null;
-  });
-  if (cluster !== null) return await cluster.perform(request, options);
-  const others = await ApiCluster.find(options.login ?? null);
-  if (others === null) {
-    if (isStatus) throw notFoundError();
-    return null;
-  }
-  if (!isStatus) throw new ClusterError(RUN.takesNoFaults());
-  return await others.statusLines(request.includes("--json"));
 }
 
 function placementOf({ members, sites, rtt }: Flags): Placement {

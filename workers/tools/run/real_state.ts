@@ -2,6 +2,8 @@
 // members, so leadership is moved to the simulated winner: but only if both clusters held an election, and
 // each winner could have won it. Any other change of leader or term is a difference.
 
+import type { MemberId } from "#core/base/ids.ts";
+import { areLinked } from "#core/cluster/facts/cluster_facts.ts";
 import { ClusterError } from "../local_cluster/managed/local_cluster.ts";
 import { describeObservation, nameList } from "./observation.ts";
 import { ELECTION_MS, QUORUM_READ, type RealCluster, waitFor } from "./real_cluster.ts";
@@ -102,9 +104,8 @@ export class RealState {
   /** If the link between the two is cut, leadership passes through a third member. */
   async #steer(from: string, to: string, { eligible }: Election): Promise<boolean> {
     const { network } = this.#cluster.local;
-    const next = [to, ...eligible].find((one) =>
-      network.areConnected(from, one) && network.areConnected(one, to)
-    );
+    const isLinked = (a: string, b: string) => areLinked(network.links, a as MemberId, b as MemberId);
+    const next = [to, ...eligible].find((one) => isLinked(from, one) && isLinked(one, to));
     return next !== undefined && !(await this.#cluster.moveLeader({ from, to: next })).error && next === to;
   }
 }

@@ -4,6 +4,8 @@ import { shortId } from "#core/base/ids.ts";
 import { BLANK_REPORT, type Holdings } from "#core/etcd/diagnosis/holdings.ts";
 import type { ClusterAnswer } from "#core/etcd/start/first_start.ts";
 import type { MemberInfo } from "#core/member/io.ts";
+import { ApiClient } from "#workers/deno/client/api_client.ts";
+import { ClusterAdmin } from "#workers/deno/client/cluster_admin.ts";
 import { probe } from "#workers/deno/diagnosis/probe.ts";
 import { askPeer, fetchMembers, fetchPeerHash } from "#workers/deno/peer/ask_peer.ts";
 import { ANY_CERTIFICATE } from "../../local_members/peer_relay.ts";
@@ -17,6 +19,11 @@ const LIST_TIMEOUT_MS = 1_500;
 /** For the peer port of a real etcd. */
 const SELF_SIGNED = { client: ANY_CERTIFICATE };
 
+/** A process that answers plain HTTP on loopback. Only a member that the runner has configured has a relay. */
+export type Probed =
+  & Pick<LocalMember, "name" | "clientUrl">
+  & Partial<Pick<LocalMember, "isLearner" | "relay">>;
+
 export interface RaftStatus {
   readonly id: string;
   readonly term: number;
@@ -27,13 +34,13 @@ export interface RaftStatus {
 }
 
 /** @returns a string if the member does not respond. */
-export async function raftStatusOf({ clientUrl }: LocalMember): Promise<RaftStatus | string> {
+export async function raftStatusOf({ clientUrl }: Pick<Probed, "clientUrl">): Promise<RaftStatus | string> {
   const vars = await askMember<{ "raft.status": RaftStatus }>(clientUrl, "/debug/vars");
   return vars["raft.status"] ?? vars.error ?? "it is starting";
 }
 
 /** Empty if the member does not respond. */
-export async function positionOf(member: LocalMember): Promise<Partial<RaftStatus>> {
+export async function positionOf(member: Probed): Promise<Partial<RaftStatus>> {
   const status = await raftStatusOf(member);
   return typeof status === "string" ? {} : status;
 }
@@ -42,10 +49,10 @@ export async function positionOf(member: LocalMember): Promise<Partial<RaftStatu
  * Null if the member serves clients. This tries a linearizable read, because /health also fails with a
  * NOSPACE alarm and, in etcd 3.4, with long round trips.
  */
-export async function whyNotServing(member: LocalMember): Promise<string | null> {
+export async function whyNotServing(member: Probed): Promise<string | null> {
   const status = await raftStatusOf(member);
   // A Procfile can also run proxies, which have no Raft status.
-  if (typeof status === "string" && member.relay !== null) return status;
+  if (typeof status === "string" && member.relay) return status;
   if (typeof status !== "string" && status.lead === "0") return "no leader";
   const read = { key: btoa("health"), count_only: true };
   // The runner's etcd has no gateway. A Procfile may start etcd's v2 proxy, which has nothing else.
@@ -59,7 +66,7 @@ export async function whyNotServing(member: LocalMember): Promise<string | null>
 }
 
 /** Null if all of them serve clients. Members with the same problem are named together. */
-export async function whyNotAllServing(members: readonly LocalMember[]): Promise<string | null> {
+export async function whyNotAllServing(members: readonly Probed[]): Promise<string | null> {
   const problems = await Promise.all(members.map(whyNotServing));
   return [...Map.groupBy(members, (_, index) => problems[index])]
     .flatMap(([problem, group]) => problem ? `${group.map(({ name }) => name).join(", ")}: ${problem}` : [])
@@ -111,6 +118,20 @@ export async function holdingsAt(member: LocalMember): Promise<Holdings | undefi
 
 export async function memberListOf(member: LocalMember): Promise<readonly MemberInfo[] | null> {
   return (await clusterOf(member))?.members ?? null;
+}
+
+/** The peer port needs no login, and the client port no peer's certificate. Null if neither tells. */
+export async function memberListAt(
+  { peerListener, clientUrl }: { readonly peerListener: string | null; readonly clientUrl: string },
+): Promise<readonly MemberInfo[] | null> {
+  const answer = await fetchMembers(
+    peerListener === null ? [] : [peerListener],
+    SELF_SIGNED,
+    LIST_TIMEOUT_MS,
+  );
+  if (answer !== null) return answer.members;
+  const admin = new ClusterAdmin(new ApiClient([clientUrl], { timeoutMs: LIST_TIMEOUT_MS }));
+  return await admin.list().catch(() => null).finally(() => admin.close());
 }
 
 /**

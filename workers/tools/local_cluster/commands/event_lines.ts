@@ -22,6 +22,8 @@ export class EventLines {
   readonly #operator: ClusterOperator;
   readonly #write: (line: string) => void;
   readonly #phrase: (sentence: Reason) => string;
+  /** By process, so that a member keeps one log when it learns its name. */
+  readonly #logNames = new Map<string, string>();
   readonly #opened = new Set<string>();
   readonly #warnings = new Set<string>();
   #status: LocalStatus;
@@ -64,14 +66,29 @@ export class EventLines {
         running || this.#status.members.some((member) => member.name === name);
       const status = { ...now, members: now.members.filter(exists) };
       if (cluster.runner.isClosed) return;
-      const changes = describeChanges(this.#status, status, (name) => cluster.exitOf(name)?.cause ?? null);
+      const processOf = (name: string) => status.members.find((one) => one.name === name)!.process;
+      // A Procfile's members may get their names only from the member list.
+      const nameNow = (was: LocalStatus["members"][number]) =>
+        now.members.find(({ process }) => process === was.process)?.name;
+      const before = {
+        ...this.#status,
+        members: this.#status.members.map((one) => ({ ...one, name: nameNow(one) ?? one.name })),
+      };
+      const changes = describeChanges(
+        before,
+        status,
+        (name) => cluster.runner.exitOf(processOf(name))?.cause ?? null,
+      );
       changes.map(this.#phrase).forEach(this.say);
       this.#status = status;
     });
   }
 
   #onLogLine(process: string, line: string): void {
-    const name = this.#operator.cluster.members.find((member) => member.process === process)?.name ?? process;
+    const name = this.#logNames.getOrInsertComputed(
+      process,
+      () => this.#operator.status.members.find((member) => member.process === process)?.name ?? process,
+    );
     this.#save(join(this.folder, `${encodeURIComponent(name)}.log`), line);
     const { level, caller, msg, error, mistake } = Object(parsedJson(line) ?? fieldsOfText(line));
     if (mistake === true) this.#warnOnce(msg);

@@ -87,14 +87,20 @@ async function bringUp(operator: ClusterOperator, options: StartOptions, pageUrl
   };
   if (events !== null) void operator.follow(events.say, () => {});
   else if (cluster.members.length > 0) void operator.follow(options.write);
-  const failed = await startProcesses(cluster, options.processes, { onWait });
+  const failed = await startProcesses(cluster, options.processes, {
+    onWait,
+    statusOf: () => operator.status,
+  });
   // A Procfile runs on without a process that has failed.
   if (failed.length > 0 && template !== null) throw new ClusterError(describeFailures(cluster, failed));
   const voter = cluster.awake.find(({ isLearner }) => !isLearner);
   const [alarms] = await Promise.all([voter ? alarmsOf(voter) : [], operator.refresh()]);
   await runner.outputSettled();
   if (failed.length > 0) return console.error(`\nerror: ${describeFailures(cluster, failed)}`);
-  if (runner.isClosed || cluster.awake.length === 0) return;
+  if (runner.isClosed) return;
+  if (!operator.status.members.some(({ running }) => running)) {
+    return operator.status.members.length === 0 ? console.error(phrase(REPORT.noEtcdFound())) : undefined;
+  }
   const { controlPort } = options;
   const runCommand = `${FLOTILLA} cluster ${options.needsPortFlag ? `-p ${controlPort} ` : ""}run`;
   console.log(

@@ -1,6 +1,7 @@
 // `cluster view`: serves the live view of members that run in other terminals, or on other machines.
 
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
+import type { LocalStatus } from "#core/cluster/local_status.ts";
 import { readClientUrls } from "#core/etcd/join/shorthand.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
 import type { Language } from "#core/base/language.ts";
@@ -9,23 +10,29 @@ import { onSignal } from "#workers/deno/process/signals.ts";
 import { servePage } from "../../cli/page_server.ts";
 import { UsageError } from "../../cli/tool.ts";
 import { ClusterError } from "../text/cluster_error.ts";
-import { HandCluster } from "../external/external_cluster.ts";
+import { findCluster, searchedEndpoints } from "../external/endpoint_search.ts";
+import { ExternalCluster } from "../external/external_cluster.ts";
 import { PageControl, type Shown } from "../page/page_control.ts";
 import { END_SIGNALS } from "./start.ts";
 import { RUN } from "../text/sentences.ts";
 import { phraseIn } from "../text/sentences_zh.ts";
+
+const DEFAULT_ENDPOINT = "http://localhost:2379";
 
 /** @returns the exit code, after Ctrl-C. */
 export async function viewCluster(
   addresses: readonly string[],
   { opensPage, language }: { readonly opensPage: boolean; readonly language: Language },
 ): Promise<number> {
-  const endpoints = readClientUrls(addresses.join() || "localhost")?.slice(0, MEMBER_COUNT_MAX);
+  const endpoints = addresses.length === 0
+    ? []
+    : readClientUrls(addresses.join())?.slice(0, MEMBER_COUNT_MAX);
   if (endpoints === undefined) throw new UsageError("view takes client addresses, such as localhost:2379");
   const served = await servePage("", language);
   // The server has said why it could not start.
   if (!URL.canParse(served.url)) return 1;
   const shown = viewOf(endpoints), phrase = phraseIn(language);
+  await shown.beforeStatus!();
   const page = new PageControl(shown, () => Promise.resolve(served));
   console.log(phrase(RUN.liveView(page.url)));
   if (opensPage) openBrowser(page.url);
@@ -39,18 +46,35 @@ export async function viewCluster(
   return 0;
 }
 
-/** The page reads the members itself. This process injects the faults, which no page may. */
-export function viewOf(endpoints: readonly string[]): Shown {
-  const cluster = new HandCluster(endpoints);
+/**
+ * The page reads the members itself. This process finds them, and injects the faults, which no page may.
+ * @param named empty to search as `cluster run` does, until a member answers.
+ */
+export function viewOf(named: readonly string[]): Shown {
+  let cluster = new ExternalCluster(named);
+  /** The first cluster that has answered, as it was then. */
+  let first: LocalStatus | null = null;
+  const search = async () => {
+    const found = await findCluster(named.length > 0 ? [named] : searchedEndpoints());
+    if (found === null) return;
+    first = found.status;
+    cluster = found instanceof ExternalCluster ? found : new ExternalCluster([...named, ...urlsIn(first)]);
+  };
   return {
     get status() {
-      return { ...cluster.status, endpoints };
+      const { status } = cluster, learnedEndpoints = urlsIn(status.members.length > 0 ? status : first);
+      const endpoints = [named, urlsIn(first), [DEFAULT_ENDPOINT]].find(({ length }) => length > 0);
+      return { ...status, endpoints, learnedEndpoints };
     },
     act: (commands) => cluster.act(commands),
     // Members that take no faults can still be watched.
     beforeStatus: () =>
-      cluster.refresh().catch((error) => {
+      (first === null ? search() : cluster.refresh()).catch((error) => {
         if (!(error instanceof ClusterError)) throw error;
       }),
   };
+}
+
+function urlsIn(status: LocalStatus | null): string[] {
+  return status?.members.map(({ clientUrl }) => clientUrl).filter((url) => /^https?:/.test(url)) ?? [];
 }

@@ -1,23 +1,20 @@
-// Reads the status of members that accept no faults, such as etcd's own, through etcd's API.
+// A cluster whose members accept no faults, such as etcd's own. Its status comes from etcd's API.
 
 import { readFileSync } from "node:fs";
 import type tls from "node:tls";
-import { shortId } from "#core/base/ids.ts";
-import { shellWord } from "#core/base/shell_word.ts";
+import type { MemberId } from "#core/base/ids.ts";
 import type { LocalStatus } from "#core/cluster/local_status.ts";
-import { portIn } from "#core/etcd/flags/urls.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import type { StatusResponse } from "#core/member/wire/gen/rpc_pb.ts";
 import { uint64ToId } from "#core/member/wire/integers.ts";
-import type { Reason } from "#core/base/reason.ts";
 import { ApiClient, ClusterError as CallError, type Login } from "#workers/deno/client/api_client.ts";
 import { ClusterAdmin } from "#workers/deno/client/cluster_admin.ts";
 import { findLagging } from "#workers/deno/diagnosis/lagging.ts";
+import type { Cluster, Lagging } from "../cluster.ts";
+import { onLoopback } from "../processes/members.ts";
 import { ClusterError } from "../text/cluster_error.ts";
-import { heldClientUrls, isLocal, namedEndpoints, placesToLook } from "./endpoint_search.ts";
-import { HOST } from "../processes/members.ts";
-import { jsonLines, leaderLine, memberLines } from "../text/status_text.ts";
 import { RUN } from "../text/sentences.ts";
+import { listedStatus, nameIn } from "./listed_status.ts";
 
 const ANSWER_MS_MAX = 2_000;
 const NEEDS_LOGIN = /user name is empty|authentication failed|permission denied/;
@@ -27,105 +24,69 @@ interface Answer {
   readonly members: readonly MemberInfo[];
 }
 
-export class ApiCluster {
-  readonly #clusterId: bigint;
+export class ApiCluster implements Cluster {
+  readonly probed = [];
+  readonly formerLeaders = new Set<string>();
   readonly #login: Login | null;
-  readonly #members: readonly MemberInfo[];
+  readonly #first: Answer;
+  #statuses = new Map<string, StatusResponse>();
 
-  private constructor(members: readonly MemberInfo[], clusterId: bigint, login: Login | null) {
-    this.#members = members;
-    this.#clusterId = clusterId;
+  private constructor(first: Answer, login: Login | null) {
+    this.#first = first;
     this.#login = login;
   }
 
   /**
-   * The cluster at the first of `placesToLook` where a member answers.
+   * The cluster of the first of these URLs at which a voter answers.
    * @throws ClusterError if it needs a login.
    */
-  static async find(login: Login | null): Promise<ApiCluster | null> {
-    for (const urls of placesToLook()) {
-      const answers = await Promise.all(urls.filter(isLocal).map((url) => ask(url, login)));
-      const first = answers.find((answer) => answer !== null && answer.members.length > 0);
-      if (first) return new ApiCluster(first.members, first.status.header!.clusterId, login);
-    }
-    return null;
+  static async at(urls: readonly string[], login: Login | null): Promise<ApiCluster | null> {
+    const answers = await Promise.all(urls.map((url) => ask(url, login)));
+    const first = answers.find((answer) => answer !== null && answer.members.length > 0);
+    return first ? new ApiCluster(first, login) : null;
   }
 
-  /** The lines of `cluster run status`. */
-  async statusLines(isJson: boolean): Promise<Reason[]> {
-    const status = await this.#status();
-    if (isJson) return jsonLines(status);
-    const { members } = status;
-    const absence = (url: string) => url === "" || isLocal(url) ? RUN.absent() : RUN.notOnLoopback(url);
-    return [
-      ...memberLines({ ...status, members: members.filter(({ running }) => running) }),
-      ...members.filter(({ running }) => !running).map((one) => RUN.row(one.name, absence(one.clientUrl))),
-      leaderLine(status),
-    ];
-  }
-
-  async #status(): Promise<LocalStatus> {
-    const statuses = await Promise.all(this.#members.map((member) => this.#statusOf(member)));
-    const answered = statuses.filter((status) => status !== null);
+  get status(): LocalStatus {
+    const answered = [...this.#statuses.values()];
     const newest = answered.filter(({ raftTerm }) => answered.every((other) => other.raftTerm <= raftTerm));
-    const leaderId = newest.find(({ leader }) => leader !== 0n)?.leader;
-    const leader = this.#members.find(({ id }) => leaderId !== undefined && id === uint64ToId(leaderId));
-    const running = this.#members.filter((_, at) => statuses[at] !== null);
-    const lagging = await findLagging(running, async (member) => {
-      const status = await this.#statusOf(member);
-      return status ? { commit: Number(status.raftIndex), applied: Number(status.raftAppliedIndex) } : {};
+    const leader = newest.find(({ leader }) => leader !== 0n)?.leader;
+    return listedStatus(this.#first.members, {
+      leader: leader === undefined ? undefined : uint64ToId(leader) as MemberId,
+      runs: (id) => this.#statuses.has(id),
     });
-    const members = this.#members.map((member) => ({
-      name: this.#nameOf(member),
-      process: this.#nameOf(member),
-      site: "A",
-      clientUrl: member.clientUrls[0] ?? "",
-      running: running.includes(member),
-      paused: false,
-      isLearner: member.isLearner,
-    })).sort((a, b) => a.name < b.name ? -1 : 1);
-    return {
-      members,
-      cuts: [],
-      delays: [],
-      layout: { sites: [{ name: "A", members: members.map(({ name }) => name) }], roundTrips: [] },
-      hasRelays: false,
-      isByHand: true,
-      leader: leader ? this.#nameOf(leader) : null,
-      nextName: null,
-      wiped: [],
-      unmanaged: [],
-      catchingUp: lagging.map((lag) => ({ ...lag, member: this.#nameOf(lag.member) })),
-    };
   }
 
-  /** This command may use only loopback, where a member with another address often listens too. */
+  async refresh(): Promise<void> {
+    const statuses = await Promise.all(this.#first.members.map((member) => this.#statusOf(member)));
+    const answered = statuses.filter((status) => status !== null);
+    this.#statuses = new Map(answered.map((status) => [uint64ToId(status.header!.memberId), status]));
+  }
+
+  async findLagging(names: readonly string[]): Promise<Lagging> {
+    const { members } = this.#first, nameOf = ({ id }: MemberInfo) => nameIn(members, id);
+    const lagging = await findLagging(
+      members.filter((one) => names.includes(nameOf(one))),
+      async (member) => {
+        const status = await this.#statusOf(member);
+        return status ? { commit: Number(status.raftIndex), applied: Number(status.raftAppliedIndex) } : {};
+      },
+    );
+    return lagging.map((lag) => ({ ...lag, member: nameOf(lag.member) }));
+  }
+
+  act(): Promise<void> {
+    return Promise.reject(new ClusterError(RUN.takesNoFaults()));
+  }
+
   async #statusOf({ id, clientUrls }: MemberInfo): Promise<StatusResponse | null> {
     for (const url of clientUrls) {
-      const onLoopback = isLocal(url) ? url : `${url.split("://")[0]}://${HOST}:${portIn(url)}`;
-      const status = (await ask(onLoopback, this.#login))?.status;
+      const status = (await ask(onLoopback(url), this.#login))?.status;
       const header = status?.header;
-      if (header?.clusterId === this.#clusterId && uint64ToId(header.memberId) === id) return status!;
+      const isOfCluster = header?.clusterId === this.#first.status.header!.clusterId;
+      if (isOfCluster && uint64ToId(header.memberId) === id) return status!;
     }
     return null;
   }
-
-  #nameOf({ id, name }: MemberInfo): string {
-    const isUnique = this.#members.filter((one) => one.name === name).length === 1;
-    return name !== "" && isUnique ? name : shortId(id);
-  }
-}
-
-/** Where `find` has looked in vain. A cluster may run elsewhere, so this never advises starting one. */
-export function notFoundError(): ClusterError {
-  const urls = namedEndpoints();
-  if (urls.length === 0) {
-    const held = heldClientUrls().filter((url) => !isLocal(url));
-    return new ClusterError(RUN.notFound(shellWord(held.join(",") || "HOST:2379")));
-  }
-  if (!urls.some(isLocal)) return new ClusterError(RUN.notLoopback());
-  const isSecure = urls.some((url) => url.startsWith("https:"));
-  return new ClusterError(RUN.silentEndpoints(urls.join(", "), Number(isSecure)));
 }
 
 function tlsOptions(): tls.ConnectionOptions {

@@ -1,10 +1,10 @@
-// Finds the members that were started by hand on this machine, and calls their fault control over loopback.
+// Finds the fault listeners of a cluster's members on this machine, and calls them over loopback.
 
 import { once } from "node:events";
 import type { IncomingMessage } from "node:http";
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { parsedJson } from "#core/base/json.ts";
-import { hostIn, isLoopback, portIn, shareUrl, urlOf } from "#core/etcd/flags/urls.ts";
+import { hostIn, isLoopback, shareUrl, urlOf } from "#core/etcd/flags/urls.ts";
 import {
   FAULT_HOST,
   FAULT_PORT_PATH,
@@ -21,7 +21,7 @@ import { requestPeer } from "#workers/deno/peer/peer_target.ts";
 import { membersInFolder } from "#workers/deno/restart/folder.ts";
 import { ANY_CERTIFICATE } from "../../local_members/peer_relay.ts";
 import { ClusterError } from "../text/cluster_error.ts";
-import { HOST } from "../processes/members.ts";
+import { onLoopback } from "../processes/members.ts";
 import { RUN } from "../text/sentences.ts";
 
 const ANSWER_MS_MAX = 3_000;
@@ -29,68 +29,66 @@ const ANSWER_MS_MAX = 3_000;
 const LAGGING_MS_MAX = 10_000;
 const ANSWER_BYTES_MAX = 1024 * 1024;
 
-/** Where a member was found. */
-interface Place {
-  /** Its client URL. */
+/** A member's fault listener. */
+interface Listener {
+  /** The member's client URL. */
   readonly url: string;
   readonly faultPort: number;
 }
 
-export interface HandMember extends FaultReport, Place {}
+export interface ListenerReport extends FaultReport, Listener {}
 
 /**
  * The members of one cluster that answer on this machine: those at these URLs, and the peers that they list.
+ * @param skippedUrls are known not to answer.
  * @throws ClusterError if there are only members that refuse.
  */
-export async function findHandMembers(clientUrls: readonly string[]): Promise<HandMember[]> {
+export async function findListeners(
+  clientUrls: readonly string[],
+  skippedUrls: readonly string[] = [],
+): Promise<ListenerReport[]> {
   const asked = new Set<string>(), objections: ClusterError[] = [];
-  const recorded = recordedPlaces();
-  const recordOf = (url: string) => recorded.find((place) => shareUrl([place.url], [url]));
+  const recorded = recordedListeners();
+  const recordOf = (url: string) => recorded.find((listener) => shareUrl([listener.url], [url]));
   const find = async (url: string) => {
-    const place = recordOf(url) ?? await askForPlace(url);
-    return place && await askMember(place);
+    const listener = recordOf(url) ?? await askForListener(url);
+    return listener && await askListener(listener);
   };
   const askAll = async (urls: readonly string[]) => {
     const reachable = urls.filter((url) => /^https?:/.test(url)).map((url) =>
       recordOf(url)?.url ?? onLoopback(url)
     );
-    const fresh = new Set(reachable).difference(asked);
+    const fresh = new Set(reachable.filter((url) => !shareUrl([url], skippedUrls))).difference(asked);
     for (const url of fresh) asked.add(url);
     const answers = [...fresh].map((url) => find(url).catch((error) => void objections.push(error)));
     return (await Promise.all(answers)).flatMap((member) => member ?? []);
   };
   const named = await askAll(clientUrls);
   // Another machine's port may belong to an unrelated member on this one.
-  const isMeant = ({ url, members }: HandMember) =>
+  const isMeant = ({ url, members }: ListenerReport) =>
     clientUrls.some((one) => isLoopback(hostIn(one)) && onLoopback(one) === url) ||
     members.some((member) => shareUrl(member.clientUrls, clientUrls));
-  // A stray founder has the first member's IDs, but lists no other member.
-  const [model] = named.filter(isMeant).sort((a, b) => b.members.length - a.members.length);
-  if (model === undefined && objections.length > 0) throw objections[0];
-  if (model === undefined) return [];
-  const all = [...named, ...await askAll(model.members.flatMap(({ clientUrls }) => clientUrls))];
-  const lists = (one: HandMember, other: HandMember) => one.members.some(({ id }) => id === other.id);
+  // A member that was started alone by mistake has the first member's IDs, but lists no other member.
+  const [reference] = named.filter(isMeant).sort((a, b) => b.members.length - a.members.length);
+  if (reference === undefined && objections.length > 0) throw objections[0];
+  if (reference === undefined) return [];
+  const all = [...named, ...await askAll(reference.members.flatMap(({ clientUrls }) => clientUrls))];
+  const lists = (one: ListenerReport, other: ListenerReport) => one.members.some(({ id }) => id === other.id);
   const together = all.filter((one) =>
-    one.clusterId === model.clusterId && lists(one, model) && lists(model, one)
+    one.clusterId === reference.clusterId && lists(one, reference) && lists(reference, one)
   );
   return [...new Map(together.map((one) => [one.id, one])).values()];
 }
 
-function recordedPlaces(): Place[] {
+function recordedListeners(): Listener[] {
   return membersInFolder().flatMap(({ dataDir, clientUrls }) => {
     const faultPort = recordedFaultPort(dataDir);
     return faultPort === null ? [] : clientUrls.map((url) => ({ url, faultPort }));
   });
 }
 
-/** A member that --host has opened to the network takes clients on loopback too, at the same port. */
-function onLoopback(url: string): string {
-  const [scheme] = url.split(":");
-  return hostIn(url).startsWith("127.") ? url : `${scheme}://${HOST}:${portIn(url)}`;
-}
-
 /** @throws ClusterError if the member takes no faults. */
-async function askForPlace(url: string): Promise<Place | null> {
+async function askForListener(url: string): Promise<Listener | null> {
   const { port } = Object(await ask(url, { origin: url, path: FAULT_PORT_PATH, msMax: ANSWER_MS_MAX }));
   return Number.isInteger(port) ? { url, faultPort: port } : null;
 }
@@ -100,13 +98,13 @@ async function askForPlace(url: string): Promise<Place | null> {
  * @returns null if no such member answers.
  * @throws ClusterError if it refuses.
  */
-export function askMember(place: Place, faults?: Faults): Promise<HandMember | null> {
-  return askListener(place, { path: FAULTS_PATH, msMax: ANSWER_MS_MAX, faults });
+export function askListener(listener: Listener, faults?: Faults): Promise<ListenerReport | null> {
+  return askAt(listener, { path: FAULTS_PATH, msMax: ANSWER_MS_MAX, faults });
 }
 
 /** Undefined if the member does not tell. */
-export async function askWhoLags(place: Place): Promise<FaultReport["lagging"]> {
-  return (await askListener(place, { path: FAULTS_PATH + LAGGING_QUERY, msMax: LAGGING_MS_MAX }))?.lagging;
+export async function askWhoLags(listener: Listener): Promise<FaultReport["lagging"]> {
+  return (await askAt(listener, { path: FAULTS_PATH + LAGGING_QUERY, msMax: LAGGING_MS_MAX }))?.lagging;
 }
 
 interface Question {
@@ -115,7 +113,7 @@ interface Question {
   readonly faults?: Faults | undefined;
 }
 
-async function askListener({ url, faultPort }: Place, question: Question): Promise<HandMember | null> {
+async function askAt({ url, faultPort }: Listener, question: Question): Promise<ListenerReport | null> {
   const report = Object(await ask(url, { ...question, origin: urlOf(FAULT_HOST, faultPort) }));
   const isReport = ["members", "connected", "cuts", "delays"].every((one) => Array.isArray(report[one]));
   return isReport ? { ...report, url, faultPort } : null;

@@ -16,27 +16,24 @@ import { siteOf } from "#core/cluster/sites/sites.ts";
 import { findLagging } from "#workers/deno/diagnosis/lagging.ts";
 import { ClusterError } from "../text/cluster_error.ts";
 import type { LocalCluster, LocalMember } from "./local_cluster.ts";
-import { addToMembership, type CallOptions, findContact, removeOrPromote } from "./membership_calls.ts";
+import { addToMembership, removeOrPromote } from "./membership_calls.ts";
 import { labelOf, MembershipWatch } from "./membership_watch.ts";
-import { positionOf, raftStatusOf, whyNotAllServing, whyNotServing } from "../client/probes.ts";
-import { ProcfileLinks } from "../procfile/procfile_links.ts";
-import { describeFailures, quorumNote, whyNoneIsElected } from "./startup.ts";
-import { waitFor, type WaitOptions } from "../client/waiting.ts";
+import { positionOf, type Probed, whyNotServing } from "../client/probes.ts";
+import { waitFor } from "../client/waiting.ts";
+import type { CallOptions, Cluster, Lagging } from "../cluster.ts";
+import { WAIT_TIMEOUT_MS, waitForLeader } from "../readiness.ts";
+import { describeFailures } from "./startup.ts";
 import { RUN } from "../text/sentences.ts";
 
 const REFRESH_EVERY_MS = 1_000;
-const WAIT_TIMEOUT_MS = 30_000;
 
-export class ClusterOperator {
+export class ClusterOperator implements Cluster {
   readonly cluster: LocalCluster;
   /** The members that have lost their data. */
   readonly wiped = new WeakSet<LocalMember>();
-  /** The members that commands have meant by the word "leader", oldest first. */
   readonly formerLeaders = new Set<string>();
   /** Called when the status may have changed. */
   onChange: () => void = () => {};
-  /** Null unless the members are a Procfile's. */
-  readonly procfileLinks: ProcfileLinks | null;
   readonly #watch: MembershipWatch;
   #isChanging = false;
   /** A new member that has its ports, and that the cluster has not accepted yet. The status leaves it out. */
@@ -45,11 +42,7 @@ export class ClusterOperator {
 
   constructor(cluster: LocalCluster) {
     this.cluster = cluster;
-    this.procfileLinks = cluster.template === null ? new ProcfileLinks(cluster) : null;
-    this.#watch = new MembershipWatch(
-      cluster,
-      ({ name }) => this.#onRemoved(name),
-    );
+    this.#watch = new MembershipWatch(cluster, ({ name }) => this.#onRemoved(name));
   }
 
   get status(): LocalStatus {
@@ -58,8 +51,11 @@ export class ClusterOperator {
     const leader =
       [...awake.map(({ name }) => name), ...unmanaged].find((name) => name === this.#watch.leader) ?? null;
     const wiped = members.filter((member) => this.wiped.has(member)).map(({ name }) => name);
-    const known = { ...withoutMember(status, this.#proposed), leader, nextName, wiped, unmanaged };
-    return this.procfileLinks?.complete(known) ?? known;
+    return { ...withoutMember(status, this.#proposed), leader, nextName, wiped, unmanaged };
+  }
+
+  get probed(): readonly Probed[] {
+    return this.cluster.members;
   }
 
   /** When the relays last cut or mended a link. */
@@ -67,20 +63,13 @@ export class ClusterOperator {
     return this.cluster.network.cutAtMs;
   }
 
-  /** The status, with the members that can reach the leader and have not caught up with it. */
-  async statusWithProgress(): Promise<LocalStatus> {
-    const { cluster, status } = this;
-    const { leader } = status;
-    // A Procfile's processes may be proxies, which have no log.
-    if (leader === null || !status.hasRelays) return status;
-    const near = cluster.awake.filter(({ name }) => cluster.network.areConnected(name, leader));
-    const lagging = await findLagging(near, positionOf);
-    return { ...status, catchingUp: lagging.map((lag) => ({ ...lag, member: lag.member.name })) };
+  async findLagging(names: readonly string[]): Promise<Lagging> {
+    const lagging = await findLagging(this.probed.filter(({ name }) => names.includes(name)), positionOf);
+    return lagging.map((lag) => ({ ...lag, member: lag.member.name }));
   }
 
-  /** Asks the members for the leader and the membership. */
   async refresh(): Promise<void> {
-    await Promise.all([this.#watch.refresh(), this.procfileLinks?.refresh()]);
+    await this.#watch.refresh();
     this.onChange();
   }
 
@@ -109,36 +98,13 @@ export class ClusterOperator {
       }
       if (action.kind === "restart") this.refuseIfWiped(action.member);
     }
-    const byMembers: readonly OperatorAction[] = this.procfileLinks === null
-      ? []
-      : actions.filter(isLinkAction);
-    if (byMembers.length > 0) await this.procfileLinks!.act(byMembers);
-    await this.cluster.act(actions.filter((action) => !byMembers.includes(action)));
+    await this.cluster.act(actions);
     for (const action of actions) {
       if (action.kind === "wipe") this.wiped.add(this.cluster.member(action.member));
     }
     this.onChange();
     if (actions.some(({ kind }) => kind === "wipe" || kind === "move")) this.#watch.save();
     for (const change of commands.filter(isMembershipChange)) await this.#change(change, options);
-  }
-
-  /** Waits until there is a leader, and every running member that can reach it serves clients. */
-  async waitForLeader(waitOptions: WaitOptions): Promise<void> {
-    const { cluster } = this;
-    await waitFor(RUN.aLeader(), async () => {
-      const contact = await (cluster.template === null ? cluster.leader() : findContact(cluster));
-      if (contact === null) return whyNoneIsElected(cluster);
-      const near = cluster.awake.filter(({ name }) => cluster.network.areConnected(name, contact.name));
-      // A leader that has just lost its quorum does not know it yet.
-      const note = this.#watch.unmanaged.length > 0
-        ? ""
-        : quorumNote({ members: cluster.members, awake: near });
-      if (note !== "") return RUN.lacksQuorum(contact.name);
-      const statuses = await Promise.all(near.map(raftStatusOf));
-      const leads = new Set(statuses.flatMap((status) => typeof status === "string" ? [] : status.lead));
-      return leads.size > 1 ? RUN.leaderUnknown() : await whyNotAllServing(near);
-    }, { timeoutMs: WAIT_TIMEOUT_MS, ...waitOptions });
-    await this.refresh();
   }
 
   /** With an empty disk, a member could vote twice in a term or forget entries that it has acknowledged. */
@@ -208,7 +174,7 @@ export class ClusterOperator {
 
   async #removeOrPromote(kind: "remove" | "promote", name: string, options: CallOptions): Promise<void> {
     const { cluster } = this;
-    if (this.#watch.find(name) === undefined) await this.waitForLeader(options);
+    if (this.#watch.find(name) === undefined) await waitForLeader(this, options);
     const entry = this.#watch.find(name);
     if (entry === undefined) throw new ClusterError(RUN.notListed(name));
     if (kind === "promote" && !entry.isLearner) throw new ClusterError(RUN.isVoter(name));
@@ -224,7 +190,7 @@ export class ClusterOperator {
     this.#watch.save();
     if (member !== undefined) rmSync(member.dataDir, { recursive: true, force: true });
     // A removed leader does not hand over, and requests that are forwarded to it are lost.
-    if (wasLeader) await this.waitForLeader(options);
+    if (wasLeader) await waitForLeader(this, options);
   }
 }
 

@@ -2,6 +2,8 @@
 // have been connected for five seconds, so refusals that may pass are retried.
 
 import { setTimeout as sleep } from "node:timers/promises";
+import type { MemberId } from "#core/base/ids.ts";
+import { areLinked } from "#core/cluster/facts/cluster_facts.ts";
 import { initialClusterWith } from "#core/etcd/flags/initial_cluster.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import type { Reason } from "#core/base/reason.ts";
@@ -11,7 +13,8 @@ import type { LocalCluster } from "./local_cluster.ts";
 import { callMember } from "../client/member_calls.ts";
 import type { LocalMember } from "../processes/members.ts";
 import { knownLeader, memberListOf } from "../client/probes.ts";
-import { waitFor, type WaitOptions } from "../client/waiting.ts";
+import { waitFor } from "../client/waiting.ts";
+import type { CallOptions } from "../cluster.ts";
 import { RUN } from "../text/sentences.ts";
 
 const CHANGE_TIMEOUT_MS = 15_000;
@@ -19,10 +22,6 @@ const REQUEST_TIMEOUT_MS = 8_000;
 const FINAL_REFUSAL =
   /too many learner|not enough started|can only promote a learner member$|permission denied|authentication failed/;
 const NEEDS_LOGIN = /user name is empty/;
-
-export interface CallOptions extends WaitOptions {
-  readonly login?: { readonly name: string; readonly password: string } | undefined;
-}
 
 interface Change {
   /** "add infra4" */
@@ -52,7 +51,9 @@ export async function addToMembership(
   );
   // A joining member exits if the first peer that it asks has not applied the change yet.
   await waitFor(RUN.toLearnOf(member.name), async () => {
-    const peers = cluster.awake.filter(({ name }) => cluster.network.areConnected(name, member.name));
+    const peers = cluster.awake.filter(({ name }) =>
+      areLinked(cluster.network.links, name as MemberId, member.name as MemberId)
+    );
     const lists = await Promise.all(peers.map(memberListOf));
     const behind = peers.find((_, index) => !isDone(lists[index] ?? list));
     return behind === undefined ? null : RUN.listIsOld(behind.name);

@@ -65,7 +65,6 @@ export class MembershipWatch {
 
   async #refresh(): Promise<void> {
     const cluster = this.#cluster;
-    if (cluster.template === null) return void (this.leader = (await cluster.leader())?.name ?? null);
     // Members that are about to join are not listed yet.
     const joined = cluster.members.filter((member) => this.#ids.has(member) || exists(member.dataDir));
     const contact = await findContact(cluster);

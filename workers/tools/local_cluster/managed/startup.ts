@@ -1,7 +1,6 @@
 // Brings a local cluster up: first its founders and the members with data, then new learners one by one.
 
-import type { Reason } from "#core/base/reason.ts";
-import { majorityOf } from "#core/member/raft/quorum.ts";
+import type { KnownStatus } from "#core/cluster/facts/local_facts.ts";
 import { exists } from "#workers/deno/disk/files.ts";
 import { ClusterError } from "../text/cluster_error.ts";
 import { describeForeign, findForeign } from "./foreign_data.ts";
@@ -10,6 +9,7 @@ import type { LocalMember } from "../processes/members.ts";
 import { addToMembership } from "./membership_calls.ts";
 import { whyNotAllPublished, whyNotAllServing } from "../client/probes.ts";
 import { waitFor, type WaitOptions } from "../client/waiting.ts";
+import { voterShortage } from "../readiness.ts";
 import { RUN } from "../text/sentences.ts";
 
 /** What users can do about common last lines of etcd's and Flotilla's logs. */
@@ -33,7 +33,9 @@ const REMEDIES: readonly [RegExp, (data: string) => string][] = [
 export async function startProcesses(
   cluster: LocalCluster,
   processes: readonly string[],
-  waitOptions: WaitOptions,
+  { statusOf = () => cluster.status, ...waitOptions }: WaitOptions & {
+    readonly statusOf?: () => KnownStatus;
+  },
 ): Promise<readonly string[]> {
   await cluster.open(processes);
   const { runner } = cluster;
@@ -48,7 +50,8 @@ export async function startProcesses(
       if (isOver()) return null;
       const { foreign, silent: [silent] } = await findForeign(cluster);
       if (!silent && foreign.length > 0) throw new ClusterError(await describeForeign(foreign, cluster));
-      if (problem !== null) return problem + quorumNote(cluster);
+      const shortage = voterShortage(statusOf());
+      if (problem !== null) return shortage === null ? problem : RUN.withFaults(problem, shortage);
       return silent ? `${silent.name} has not sent its member list` : await whyNotAllPublished(cluster.awake);
     }, waitOptions);
   const joiners = cluster.members.filter(({ process, isFounder, dataDir }) =>
@@ -82,20 +85,4 @@ export function describeFailures(cluster: LocalCluster, processes: readonly stri
 /** What holds the data of a cluster that is not a Procfile's. */
 export function dataLocation({ template }: LocalCluster): string {
   return template!.folder === "." ? "infra*.etcd" : template!.folder;
-}
-
-/** An addition to a message; empty if enough voters run. */
-export function quorumNote(cluster: Pick<LocalCluster, "members" | "awake">): string {
-  const { up, all, quorum } = votersOf(cluster);
-  return up >= quorum ? "" : ` (${up} of ${all} voters running; a quorum is ${quorum})`;
-}
-
-export function whyNoneIsElected(cluster: LocalCluster): Reason {
-  const { up, all, quorum } = votersOf(cluster);
-  return up >= quorum ? RUN.noneElected() : RUN.tooFewRun(up, all, quorum);
-}
-
-function votersOf({ members, awake }: Pick<LocalCluster, "members" | "awake">) {
-  const count = (list: readonly LocalMember[]) => list.filter(({ isLearner }) => !isLearner).length;
-  return { up: count(awake), all: count(members), quorum: majorityOf(count(members)) };
 }

@@ -5,7 +5,7 @@ import { integerIn, invalidField } from "#core/base/schema.ts";
 import type { LocalCommand } from "#core/cluster/local_status.ts";
 import { MEMBER_NAME, SITE_NAME } from "#core/cluster/timeline/saved_runs/saved_actions.ts";
 import { ClusterError } from "../text/cluster_error.ts";
-import type { CallOptions } from "../managed/membership_calls.ts";
+import type { CallOptions } from "../cluster.ts";
 
 const DELAY_MS_MAX = 10_000;
 

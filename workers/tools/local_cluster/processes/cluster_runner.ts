@@ -127,6 +127,14 @@ export class ClusterRunner {
     return this.#slots.get(name)?.running?.pid;
   }
 
+  /** The variables that the process gets. */
+  envOf(name: string): Record<string, string> {
+    const { entry, index } = this.#slots.get(name)!, port = PORT_FIRST + index * PORT_STEP;
+    const env: Record<string, string> = { ...Deno.env.toObject(), ...this.#options.env, PORT: String(port) };
+    for (const variable of entry.unset ?? []) delete env[variable];
+    return env;
+  }
+
   /** Null unless it has ended by itself since its last start. */
   exitOf(name: string): ProcessExit | null {
     return this.#slots.get(name)?.exit ?? null;
@@ -158,13 +166,11 @@ export class ClusterRunner {
     if (slot === undefined) return RUN.unknownProcess(name, this.names.join(", "));
     if (this.isClosed) return "the cluster is shutting down";
     if (slot.running !== null) return RUN.isRunning(name);
-    const { entry } = slot, port = PORT_FIRST + slot.index * PORT_STEP;
+    const { entry } = slot, env = this.envOf(name);
     this.#print(
       slot,
-      `Starting ${name}${/\$\{?PORT\b/.test(entry.command.join(" ")) ? ` on port ${port}` : ""}`,
+      `Starting ${name}${/\$\{?PORT\b/.test(entry.command.join(" ")) ? ` on port ${env.PORT}` : ""}`,
     );
-    const env: Record<string, string> = { ...Deno.env.toObject(), ...this.#options.env, PORT: String(port) };
-    for (const variable of entry.unset ?? []) delete env[variable];
     const log = slot.log = new LogTail();
     const group = new ProcessGroup(
       entry.command,

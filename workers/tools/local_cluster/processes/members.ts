@@ -1,7 +1,8 @@
 // The members of a local cluster: those that the runner configures itself, with the names and ports of etcd's
-// tutorials, or those that a Procfile starts.
+// tutorials, or the etcd processes of a Procfile, which go by their processes' names.
 
 import { clusterList, flagArguments, startFlags } from "#core/etcd/flags/member_flags.ts";
+import { hostIn, isLoopback, portIn } from "#core/etcd/flags/urls.ts";
 import { join } from "node:path";
 import { defaultMemberName } from "#core/cluster/identity.ts";
 import { tutorialPorts } from "#core/cluster/local_status.ts";
@@ -85,13 +86,13 @@ export function takenPortOf({ clientUrl, relay }: LocalMember): number | undefin
   return ports.find((one) => !isFree(one, hostname === "localhost" ? HOST : hostname));
 }
 
-/** The lines that start etcd with one client URL on loopback, without TLS. */
-export function membersOfProcfile(entries: readonly { name: string; command: string }[]): LocalMember[] {
-  return entries.flatMap(({ name: process, command }) => {
-    const valueOf = (flag: string) => new RegExp(`\\s--?${flag}[= ]+['"]?([^\\s'",]+)`).exec(command)?.[1];
-    const clientUrl = valueOf("advertise-client-urls") ?? valueOf("listen-client-urls") ?? "";
-    if (!/^http:\/\/(127\.[\d.]+|localhost):\d+$/.test(clientUrl) || !URL.canParse(clientUrl)) return [];
-    const unknown = { peerUrl: "", dataDir: "", isLearner: false, isFounder: true, relay: null };
-    return [{ name: valueOf("name") ?? process, process, clientUrl, ...unknown }];
-  });
+/** False for a member that has no client URL yet. */
+export function isRemote(url: string): boolean {
+  return url !== "" && !isLoopback(hostIn(url));
+}
+
+/** This command may use only loopback, where a member with another address often listens too. */
+export function onLoopback(url: string): string {
+  const [scheme] = url.split(":");
+  return hostIn(url).startsWith("127.") ? url : `${scheme}://${HOST}:${portIn(url)}`;
 }

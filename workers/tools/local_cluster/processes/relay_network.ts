@@ -104,11 +104,6 @@ export class RelayNetwork {
     this.links = { cuts: withCopies(this.links.cuts), troubles: withCopies(this.links.troubles) };
   }
 
-  /** Whether messages get through in both directions. */
-  areConnected(a: string, b: string): boolean {
-    return !this.links.cuts.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
-  }
-
   close(): void {
     for (const { relay } of this.#nodes.values()) relay.close();
   }

@@ -7,7 +7,7 @@ import { reasonOf } from "#core/base/reason.ts";
 import { ClusterError } from "../text/cluster_error.ts";
 import type { ClusterOperator } from "../managed/cluster_operator.ts";
 import { HOST } from "../processes/members.ts";
-import type { CallOptions } from "../managed/membership_calls.ts";
+import type { CallOptions } from "../cluster.ts";
 import { perform, VERBS } from "./run_request.ts";
 import { RUN } from "../text/sentences.ts";
 import { phraseIn } from "../text/sentences_zh.ts";

@@ -2,14 +2,9 @@
 // needs no repair, and there may be none.
 
 import type { LocalStatus } from "#core/cluster/local_status.ts";
+import type { Cluster } from "../cluster.ts";
 import { ClusterError } from "../text/cluster_error.ts";
 import { RUN } from "../text/sentences.ts";
-
-interface Operator {
-  readonly status: LocalStatus;
-  /** The members that commands have meant by the word "leader", oldest first. */
-  readonly formerLeaders: Set<string>;
-}
 
 type NeedsRepair = (member: LocalStatus["members"][number], status: LocalStatus) => boolean;
 
@@ -22,7 +17,7 @@ const REPAIRS = new Map<string, NeedsRepair>([
 
 export const isLeaderWord = (word: string): boolean => word.toLowerCase() === "leader";
 
-export function rememberLeader({ status: { leader }, formerLeaders }: Operator): void {
+export function rememberLeader({ status: { leader }, formerLeaders }: Cluster): void {
   if (leader === null) return;
   formerLeaders.delete(leader);
   formerLeaders.add(leader);
@@ -30,7 +25,7 @@ export function rememberLeader({ status: { leader }, formerLeaders }: Operator):
 
 /** @throws ClusterError if the command would leave a member down and still succeed. */
 export function withFormerLeader(
-  { status, formerLeaders }: Operator,
+  { status, formerLeaders }: Cluster,
   words: readonly string[],
 ): readonly string[] {
   const [verb = ""] = words, needsRepair = REPAIRS.get(verb);

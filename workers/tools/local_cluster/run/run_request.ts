@@ -1,18 +1,16 @@
-// Carries out one request of `cluster run`: goreman's commands for processes, and ours for members.
+// Carries out one request of `cluster run` at `cluster start`: goreman's commands for processes, and ours for members.
 
 import { type Reason, verbatim } from "#core/base/reason.ts";
-import { ClusterError } from "../text/cluster_error.ts";
-import type { ClusterOperator } from "../managed/cluster_operator.ts";
-import { isLeaderWord, rememberLeader, withFormerLeader } from "./former_leader.ts";
-import type { CallOptions } from "../managed/membership_calls.ts";
-import { LINK_VERBS } from "../procfile/procfile_links.ts";
-import { waitForTurn } from "../managed/rolling_restart.ts";
-import { COMMAND_USAGES, commandsOf, membersNamed } from "./run_commands.ts";
-import { sideLines } from "../side_lines.ts";
-import { jsonLines, memberLines, statusLines } from "../text/status_text.ts";
 import { whileWaiting } from "#workers/deno/process/notices.ts";
-import { RUN } from "../text/sentences.ts";
 import { sayWaiting } from "../client/waiting.ts";
+import type { CallOptions } from "../cluster.ts";
+import type { ClusterOperator } from "../managed/cluster_operator.ts";
+import { waitForTurn } from "../managed/rolling_restart.ts";
+import { ClusterError } from "../text/cluster_error.ts";
+import { RUN } from "../text/sentences.ts";
+import { withFormerLeader } from "./former_leader.ts";
+import { performOnMembers, READING_VERBS, refreshForNames } from "./member_request.ts";
+import { COMMAND_USAGES, membersNamed } from "./run_commands.ts";
 
 export const VERBS = [
   "start",
@@ -35,25 +33,22 @@ export async function perform(
   words: readonly string[],
   options: CallOptions,
 ): Promise<readonly Reason[]> {
-  const { procfileLinks, cluster: { runner } } = operator;
-  if (procfileLinks !== null && LINK_VERBS.includes(words[0]!)) {
-    return await procfileLinks.perform(words, options).finally(operator.onChange);
+  const { runner, template } = operator.cluster;
+  const isUnknown = template === null && operator.status.members.length === 0;
+  if (words.join() === "status" && template === null) {
+    const processes = runner.names.map((name) => verbatim(`${runner.isRunning(name) ? "*" : " "}${name}`));
+    return isUnknown
+      ? processes
+      : [...processes, verbatim(""), ...await performOnMembers(operator, words, options)];
+  }
+  if (READING_VERBS.includes(words[0]!) || Object.hasOwn(COMMAND_USAGES, words[0]!)) {
+    if (isUnknown && words[0] !== "status") throw new ClusterError(RUN.noEtcdInProcfile());
+    return await performOnMembers(operator, words, options);
   }
   const [verb = "", ...names] = withFormerLeader(operator, words);
   switch (verb) {
     case "list":
       return runner.names.map(verbatim);
-    case "status":
-    case "wait": {
-      await (verb === "wait" ? operator.waitForLeader(options) : operator.refresh());
-      const status = verb === "wait" ? operator.status : await operator.statusWithProgress();
-      if (names.includes("--json")) return jsonLines(status);
-      if (verb === "wait") {
-        return [status.leader === null ? RUN.leaderChanges() : RUN.leaderIs(status.leader)];
-      }
-      if (status.hasRelays) return statusLines(status);
-      return runner.names.map((name) => verbatim(`${runner.isRunning(name) ? "*" : " "}${name}`));
-    }
     case "stop-all":
     case "restart-all": {
       await whileWaiting(runner.stopAll(), () => sayWaiting(RUN.allToStop(), options));
@@ -63,38 +58,16 @@ export async function perform(
       return [];
     }
   }
-  await refreshForNames(operator, names, options);
-  if (Object.hasOwn(COMMAND_USAGES, verb)) {
-    await operator.act(commandsOf(operator.status, [verb, ...names]), options);
-    const { status } = operator;
-    return [...memberLines(status), ...(verb === "isolate" || verb === "cut" ? sideLines(status) : [])];
-  }
+  await refreshForNames(operator, names.filter((name) => !runner.names.includes(name)), options);
   if (names.length === 0) throw new ClusterError(RUN.needsName(verb));
   const processes = names.flatMap((name) => processesNamed(operator, name, verb));
   for (const [index, process] of processes.entries()) {
     if (verb === "restart") {
-      await waitForTurn(operator.cluster, { process, restarted: processes.slice(0, index) }, options);
+      await waitForTurn(operator, { process, restarted: processes.slice(0, index) }, options);
     }
     await control(operator, verb, process, options);
   }
   return [];
-}
-
-/** Refreshes the status if a name is "leader" or may refer to a member that was added by hand. */
-async function refreshForNames(
-  operator: ClusterOperator,
-  names: readonly string[],
-  options: CallOptions,
-): Promise<void> {
-  const known = [
-    ...operator.cluster.runner.names,
-    ...operator.status.members.flatMap(({ name, site }) => [name, site]),
-  ];
-  const others = names.filter((name) => !known.includes(name));
-  if (others.some(isLeaderWord)) {
-    await operator.waitForLeader(options);
-    rememberLeader(operator);
-  } else if (others.length > 0) await operator.refresh();
 }
 
 function processesNamed(
@@ -107,9 +80,11 @@ function processesNamed(
     const members = membersNamed(status, word);
     const isAffected = (running: boolean) =>
       members.length === 1 || verb === "restart" || running === (verb === "stop");
+    const external = members.find(({ isExternal }) => isExternal);
+    if (external !== undefined) throw new ClusterError(RUN.notInProcfile(external.name));
     return members.filter(({ running }) => isAffected(running)).map(({ process }) => process);
   } catch (error) {
-    if (status.hasRelays) throw error;
+    if (status.hasRelays || status.members.some(({ name }) => name === word)) throw error;
     throw new ClusterError(RUN.unknownProcess(word, runner.names.join(", ")));
   }
 }

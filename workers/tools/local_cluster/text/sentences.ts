@@ -4,6 +4,7 @@ import { FLOTILLA } from "#core/base/command_name.ts";
 import { reasonsOf } from "#core/base/reason.ts";
 
 const NEEDS_START = `needs a cluster from ${FLOTILLA} cluster start.`;
+export const ETCD_LINE = "a line must start etcd itself, with an HTTP client URL on loopback";
 
 /** sentences_zh.ts translates them. */
 export const RUN_SENTENCES = {
@@ -25,13 +26,27 @@ export const RUN_SENTENCES = {
   addedByHand: (name: string, isLeader: number) =>
     `${name}${isLeader ? ", the leader," : ""} was added by hand: partitions and delays do not apply to it.`,
   leaderIs: (name: string) => `The leader is ${name}.`,
-  leaderChanges: () => "The leader is changing again.",
+  withoutMemberList: () => "No member has sent its member list.",
   withoutLeader: () => "There is no leader.",
   share: (names: string, count: number, all: number) =>
     `${names} ${count > 1 ? "are" : "is"} ${count} of ${all} voters`,
   minority: (share: string) => `${share}, a minority. A write there times out:`,
   majority: (share: string, hasLeader: number) =>
     `${share}, a majority. A write there succeeds${hasLeader ? "" : ", once they have elected a leader"}:`,
+  noDirectQuorum: (share: string) =>
+    `${share}, but none of them reaches a quorum directly. A write there times out:`,
+  cutFromLeader: (names: string, leader: string) =>
+    `${names} cannot reach the leader, ${leader}. A write there times out:`,
+  servedPart: (names: string, leader: string) =>
+    leader === ""
+      ? `${names} can reach whichever member is elected. A write there succeeds, once they have elected a leader:`
+      : `${names} form a quorum with ${leader} as the leader. A write there succeeds:`,
+  dependsOnElection: (share: string, names: string) =>
+    `${share}, a majority, with cuts between them. Only ${names} can be elected, and a write needs a member that reaches the winner. Try it:`,
+  dependsOnDelays: (share: string) =>
+    `${share}, a majority. They can commit only if the delays between them are well below the election timeout. Try it:`,
+  dependsOnUnseen: (share: string, names: string) =>
+    `${share}, a majority, but this machine cannot see ${names}, which may be stopped. Try it:`,
 
   waitingFor: (what: string) => `Waiting for ${what}`,
   because: (what: string, obstacle: string) => `${what}: ${obstacle}`,
@@ -40,7 +55,6 @@ export const RUN_SENTENCES = {
   noResponse: () => "no response yet",
   clusterAt: (address: string) => `the cluster on ${address}`,
   aLeader: () => "a leader",
-  theMembers: () => "the members",
   toStop: (process: string) => `${process} to stop`,
   allToStop: () => "the processes to stop",
   toJoin: (name: string) => `${name} to join`,
@@ -50,7 +64,8 @@ export const RUN_SENTENCES = {
   change: (verb: string, name: string) => `${verb} ${name}`,
   noneElected: () => "none is elected",
   tooFewRun: (up: number, all: number, quorum: number) =>
-    `none is elected (${up} of ${all} voters running; a quorum is ${quorum})`,
+    `${up} of ${all} voters running; a quorum is ${quorum}`,
+  noMemberList: () => "no member has sent its member list",
   lacksQuorum: (name: string) => `${name} cannot reach a quorum`,
   leaderUnknown: () => "not all members know the leader yet",
   lacksLeader: () => "there is no leader",
@@ -89,6 +104,9 @@ export const RUN_SENTENCES = {
     `${name} has lost its data and must not rejoin under its old ID; remove ${name}, then add a new member`,
   notForProcfile: (what: string) =>
     `the ${what} of a Procfile's members cannot be changed; use cluster start --members 3`,
+  noEtcdInProcfile: () => `found no etcd in this Procfile: ${ETCD_LINE}`,
+  notInProcfile: (name: string) =>
+    `no process of this Procfile is known to run ${name}; name a process with stop or start`,
   noneRunning: () => "no member of this Procfile is running",
   notServing: () => "the members do not serve clients yet; try again when the cluster is ready",
   isRunning: (name: string) => `${name} is already running`,
@@ -109,13 +127,13 @@ export const RUN_SENTENCES = {
   notTaken: (name: string) => `${name} did not take the change; try again`,
   elsewhere: (one: string, other: string) =>
     `neither ${one} nor ${other} answers on this machine; run this command on the machine of ${one}`,
-  notByHand: (verb: string, verbs: string) =>
-    `"${verb}" ${NEEDS_START} These members run in terminals of their own, where Ctrl-C stops them; they take ${verbs}`,
+  notByHand: (verb: string) =>
+    `"${verb}" ${NEEDS_START} These members run in terminals of their own, where Ctrl-C stops them; they take isolate, cut, delay, heal, status, wait`,
   changeByHand: (verb: string, commands: string) =>
     `"${verb}" ${NEEDS_START} To ${verb} a member here, run:${commands}`,
   memberRefuses: (url: string, why: string) => `the member at ${url} refuses: ${why}`,
   takesNoFaults: () =>
-    `these members take only status: they are etcd's own, require client certificates, or run on another machine. For faults, start a cluster with ${FLOTILLA} cluster start, which can also run etcd (--etcd)`,
+    `these members take only status and wait: they are etcd's own, require client certificates, or run on another machine. For faults, start a cluster with ${FLOTILLA} cluster start, which can also run etcd (--etcd)`,
   needsLogin: (url: string, error: string) =>
     `the member at ${url} needs a login (${error}); run status with --user NAME:PASSWORD`,
   notFound: (endpoints: string) =>

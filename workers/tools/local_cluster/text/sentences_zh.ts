@@ -7,7 +7,7 @@ import { SHARED_SENTENCES_ZH } from "#core/etcd/diagnosis/sentences_zh.ts";
 import type { FAULT_OBJECTIONS } from "#core/etcd/link_faults.ts";
 import { STORY_SENTENCES_ZH } from "#core/etcd/story_sentences_zh.ts";
 import type { RUN_SENTENCES } from "./sentences.ts";
-import { CLUSTER_SENTENCES_ZH } from "./start_sentences_zh.ts";
+import { CLUSTER_SENTENCES_ZH, ETCD_LINE_ZH } from "./start_sentences_zh.ts";
 
 const NEEDS_START = `需要由 ${FLOTILLA} cluster start 启动的集群。`;
 const CHANGES: Readonly<Record<string, string>> = { add: "添加", remove: "移除", promote: "晋升" };
@@ -33,12 +33,24 @@ export const RUN_SENTENCES_ZH: typeof RUN_SENTENCES & typeof FAULT_OBJECTIONS = 
   addedByHand: (name, isLeader) =>
     `${name}${isLeader ? "（领导者）" : " "}是手动添加的，分区和延迟对它无效。`,
   leaderIs: (name) => `领导者是 ${name}。`,
-  leaderChanges: () => "领导者又在变化。",
+  withoutMemberList: () => "还没有成员发来成员列表。",
   withoutLeader: () => "没有领导者。",
   share: (names, count, all) => `${names} 是 ${all} 个投票成员中的 ${count} 个`,
   minority: (share) => `${share}，属于少数派。在这一侧写入会超时：`,
   majority: (share, hasLeader) =>
     `${share}，属于多数派。${hasLeader ? "" : "选出领导者后，"}在这一侧写入会成功：`,
+  noDirectQuorum: (share) => `${share}，但其中谁也不能直接连通法定人数。在这一侧写入会超时：`,
+  cutFromLeader: (names, leader) => `${names} 连不上领导者 ${leader}。在这里写入会超时：`,
+  servedPart: (names, leader) =>
+    leader === ""
+      ? `无论谁当选，${names} 都能连上它。选出领导者后，在这里写入会成功：`
+      : `${names} 构成法定人数，领导者是 ${leader}。在这里写入会成功：`,
+  dependsOnElection: (share, names) =>
+    `${share}，属于多数派，但彼此之间有链路被切断。只有 ${names} 可能当选，写入要发给连得上当选者的成员。可以试试：`,
+  dependsOnDelays: (share) =>
+    `${share}，属于多数派。只有彼此之间的延迟远小于选举超时，它们才能提交。可以试试：`,
+  dependsOnUnseen: (share, names) =>
+    `${share}，属于多数派，但本机看不到 ${names}，不知道是否还在运行。可以试试：`,
 
   waitingFor: (what) => `正在等待${what}`,
   because: (what, obstacle) => `${what}：${obstacle}`,
@@ -46,7 +58,6 @@ export const RUN_SENTENCES_ZH: typeof RUN_SENTENCES & typeof FAULT_OBJECTIONS = 
   noResponse: () => "还没有响应",
   clusterAt: (address) => ` ${address} 上的集群`,
   aLeader: () => "领导者",
-  theMembers: () => "各成员",
   toStop: (process) => ` ${process} 停止`,
   allToStop: () => "各进程停止",
   toJoin: (name) => ` ${name} 加入`,
@@ -55,7 +66,8 @@ export const RUN_SENTENCES_ZH: typeof RUN_SENTENCES & typeof FAULT_OBJECTIONS = 
   toChange: (change) => `集群${change} `,
   change: (verb, name) => `${CHANGES[verb]} ${name}`,
   noneElected: () => "还没有选出",
-  tooFewRun: (up, all, quorum) => `还没有选出（${all} 个投票成员中有 ${up} 个在运行，法定人数是 ${quorum}）`,
+  tooFewRun: (up, all, quorum) => `${all} 个投票成员中有 ${up} 个在运行，法定人数是 ${quorum}`,
+  noMemberList: () => "还没有成员发来成员列表",
   lacksQuorum: (name) => `${name} 凑不够法定人数`,
   leaderUnknown: () => "还有成员不知道领导者是谁",
   lacksLeader: () => "没有领导者",
@@ -89,6 +101,8 @@ export const RUN_SENTENCES_ZH: typeof RUN_SENTENCES & typeof FAULT_OBJECTIONS = 
     `这个故障不会生效：${names} 的对等地址是手动设置的，流量不经过中继；请用“cluster run remove ${names}”和“cluster run add”替换它`,
   mustNotRejoin: (name) => `${name} 丢失了数据，不能用原来的 ID 重新加入；请先移除 ${name}，再添加新成员`,
   notForProcfile: (what) => `不能改变 Procfile 成员的${FIXED[what]}；请改用 cluster start --members 3`,
+  noEtcdInProcfile: () => `在这个 Procfile 里没有找到 etcd：${ETCD_LINE_ZH}`,
+  notInProcfile: (name) => `不知道这个 Procfile 的哪个进程在运行 ${name}；请用 stop 或 start 指定进程`,
   noneRunning: () => "这个 Procfile 的成员都没有运行",
   notServing: () => "成员还没有开始服务客户端；请等集群就绪后再试",
   isRunning: (name) => `${name} 已经在运行`,
@@ -108,13 +122,13 @@ export const RUN_SENTENCES_ZH: typeof RUN_SENTENCES & typeof FAULT_OBJECTIONS = 
   noneAnswers: () => "本机上没有这个集群的成员响应",
   notTaken: (name) => `${name} 没有接受这次变更；请重试`,
   elsewhere: (one, other) => `${one} 和 ${other} 都不在本机上响应；请到 ${one} 所在的机器上运行这条命令`,
-  notByHand: (verb, verbs) =>
-    `“${verb}”${NEEDS_START}这些成员在各自的终端里运行，按 Ctrl-C 即可停止；它们支持 ${verbs}`,
+  notByHand: (verb) =>
+    `“${verb}”${NEEDS_START}这些成员在各自的终端里运行，按 Ctrl-C 即可停止；它们支持 isolate, cut, delay, heal, status, wait`,
   changeByHand: (verb, commands) =>
     `“${verb}”${NEEDS_START}要在这里${CHANGES[verb]}成员，请运行：${commands}`,
   memberRefuses: (url, why) => `${url} 上的成员拒绝了：${why}`,
   takesNoFaults: () =>
-    `这些成员只支持 status：它们是 etcd 本身、要求客户端证书，或运行在别的机器上。要注入故障，请用 ${FLOTILLA} cluster start 启动集群，它也能运行 etcd（--etcd）`,
+    `这些成员只支持 status 和 wait：它们是 etcd 本身、要求客户端证书，或运行在别的机器上。要注入故障，请用 ${FLOTILLA} cluster start 启动集群，它也能运行 etcd（--etcd）`,
   needsLogin: (url, error) => `${url} 上的成员需要登录（${error}）；请给 status 加上 --user NAME:PASSWORD`,
   notFound: (endpoints) =>
     "在回环地址的常用端口上没有找到集群，而本命令只连接回环地址。如果 cluster start 用了别的控制端口，请用 -p 指定。" +

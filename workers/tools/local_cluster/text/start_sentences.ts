@@ -2,6 +2,7 @@
 
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { reasonsOf } from "#core/base/reason.ts";
+import { ETCD_LINE } from "./sentences.ts";
 
 /** start_sentences_zh.ts translates them. */
 export const CLUSTER_SENTENCES = {
@@ -10,6 +11,8 @@ export const CLUSTER_SENTENCES = {
   viewAt: (url: string) => `Live view: ${url}`,
   hasStopped: (data: string) => `The cluster has stopped.${data && ` Its data is in ${data}.`}`,
 
+  noEtcdFound: () =>
+    `Found no etcd in this Procfile, so cluster run controls only its processes: ${ETCD_LINE}.`,
   isReady: () => "The cluster is ready. Ctrl-C stops it.",
   atSite: (site: string) => `site ${site}`,
   alarmIsOn: (alarm: string) =>

@@ -3,12 +3,15 @@
 import { FLOTILLA } from "#core/base/command_name.ts";
 import type { CLUSTER_SENTENCES } from "./start_sentences.ts";
 
+export const ETCD_LINE_ZH = "要有一行直接启动 etcd，并且在回环地址上有 HTTP 客户端地址";
+
 export const CLUSTER_SENTENCES_ZH: typeof CLUSTER_SENTENCES = {
   startsMembers: (logs) => `正在启动成员。日志写入 ${logs}`,
   startsWith: (flags) => `正在启动成员，参数是 ${flags}`,
   viewAt: (url) => `实时视图：${url}`,
   hasStopped: (data) => `集群已停止。${data && `数据在 ${data} 里。`}`,
 
+  noEtcdFound: () => `在这个 Procfile 里没有找到 etcd，所以 cluster run 只能控制它的进程：${ETCD_LINE_ZH}。`,
   isReady: () => "集群已就绪。按 Ctrl-C 停止。",
   atSite: (site) => `站点 ${site}`,
   alarmIsOn: (alarm) =>

@@ -2,6 +2,7 @@
 
 import { type Reason, verbatim } from "#core/base/reason.ts";
 import type { LocalStatus } from "#core/cluster/local_status.ts";
+import { hostIn, isLoopback } from "#core/etcd/flags/urls.ts";
 import { catchingUp as lagText } from "#core/etcd/story.ts";
 import { RUN } from "./sentences.ts";
 
@@ -12,32 +13,30 @@ export function memberLines(status: LocalStatus): Reason[] {
   return [...status.members.map((member) => memberLine(status, member, [])), ...unmanagedLines(status)];
 }
 
-/** For `run status`. As in goreman, each line begins with the process, marked with * if it runs. */
+/** For `run status`. Where each member is a process, its line begins as in goreman, with * if it runs. */
 export function statusLines(status: LocalStatus): Reason[] {
   const lines = status.members.map((member) => {
-    const role = member.name === status.leader ? [RUN.leader()] : [];
+    const line = memberLine(status, member, member.name === status.leader ? [RUN.leader()] : []);
     const process = `${member.running ? "*" : " "}${member.process}  ${member.clientUrl.padEnd(22)}`;
-    return RUN.row(process, memberLine(status, member, role));
+    return status.hasRelays ? RUN.row(process, line) : line;
   });
-  return [...lines, ...unmanagedLines(status), ...(status.leader === null ? [RUN.withoutLeader()] : [])];
+  return [...lines, ...unmanagedLines(status), leaderLine(status)];
 }
 
-export function leaderLine({ leader }: LocalStatus): Reason {
-  return leader === null ? RUN.withoutLeader() : RUN.leaderIs(leader);
+export function leaderLine({ leader, lacksMemberList }: LocalStatus): Reason {
+  if (leader !== null) return RUN.leaderIs(leader);
+  return lacksMemberList ? RUN.withoutMemberList() : RUN.withoutLeader();
 }
 
 export function jsonLines(status: LocalStatus): Reason[] {
   return [verbatim(JSON.stringify(status, null, 2))];
 }
 
-function memberLine(
-  { cuts, delays, layout, wiped, catchingUp = [] }: LocalStatus,
-  { name, site, running, paused, isLearner }: Member,
-  role: readonly Reason[],
-): Reason {
+function memberLine(status: LocalStatus, member: Member, role: readonly Reason[]): Reason {
+  const { cuts, delays, layout, wiped, catchingUp = [] } = status, { name, site, isLearner } = member;
   const cutFrom = cuts.filter(({ from }) => from === name).map(({ to }) => to).sort();
   const facts = [
-    paused ? RUN.paused() : running ? RUN.running() : RUN.stopped(),
+    stateOf(status, member),
     ...role,
     ...(isLearner ? [RUN.learner()] : []),
     ...catchingUp.filter(({ member }) => member === name).map(lagText),
@@ -47,6 +46,15 @@ function memberLine(
   ];
   const start = layout.sites.length > 1 ? `${name}  ${site}` : name;
   return RUN.row(start, facts.reduce((first, next) => RUN.facts(first, next)));
+}
+
+function stateOf({ isByHand, holdsFaults }: LocalStatus, member: Member): Reason {
+  const { running, paused, clientUrl, isExternal } = member;
+  if (running) return paused ? RUN.paused() : RUN.running();
+  if (!isByHand && !isExternal) return RUN.stopped();
+  // Only members that take faults report which peers they are connected to.
+  const isOutOfSight = !holdsFaults && clientUrl !== "" && !isLoopback(hostIn(clientUrl));
+  return isOutOfSight ? RUN.notOnLoopback(clientUrl) : RUN.absent();
 }
 
 export function unmanagedLines({ unmanaged, leader }: LocalStatus): Reason[] {
