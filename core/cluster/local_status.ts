@@ -48,12 +48,19 @@ export interface LocalStatus extends ProcessStatus {
   readonly holdsFaults?: boolean;
   /** For the live view: when the relays last cut or mended a link, in milliseconds since 1970. */
   readonly cutAtMs?: number | undefined;
-  /** For `cluster view`: the client URLs that the user gave, or those of the cluster that it has found. */
+  /** For `cluster view`: the client URLs that the user gave, or that of the member that it has found. */
   readonly endpoints?: readonly string[];
-  /** For `cluster view`: every client URL that the members have listed. */
-  readonly learnedEndpoints?: readonly string[];
+  /** For `cluster view`: the members that were listed last. */
+  readonly knownMembers?: readonly KnownMember[];
   /** For the live view of real etcd: by each client URL, the URL at which the runner answers for that member. */
   readonly bridges?: Readonly<Record<string, string>>;
+}
+
+/** A member that was seen earlier. By now, its client URL may be another's. */
+export interface KnownMember {
+  /** In hex, without leading zeros. */
+  readonly id: string;
+  readonly endpoint: string;
 }
 
 export type LocalCommand =

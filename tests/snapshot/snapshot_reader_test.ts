@@ -89,7 +89,12 @@ Deno.test("keys that differ look different, and an ordinary key is left as it is
 });
 
 Deno.test("commands quote a file name that a shell would split", () => {
-  const [first] = restoreCommands("etcd", { fileName: "it's a backup.db", size: 3, token: "new" }).split(
+  const [first] = restoreCommands("etcd", {
+    fileName: "it's a backup.db",
+    size: 3,
+    token: "new",
+    hasValidHash: true,
+  }).split(
     "\n\n",
   );
   assert.match(first!, /snapshot restore 'it'\\''s a backup\.db' \\\n/);

@@ -186,6 +186,8 @@ export interface ClusterFrame {
   /** Set for a cluster that runs elsewhere: its leader may be one that does not answer. */
   readonly reported?: {
     readonly hasLeader: boolean;
+    /** When the members, their links or their leader were last seen to change. */
+    readonly changedAtMs?: number;
     /** The kinds of commands that it takes. Without any, its links are unknown and it can only be watched. */
     readonly actions?: readonly string[];
     /** A translated sentence and its detail, where the members report too little for the usual headline. */

@@ -66,7 +66,7 @@ const CLAIMS: readonly [RegExp, (...parts: string[]) => readonly Claim[]][] = [
     (names) => namesIn(names).map((name) => (members) => !follows(members, name)),
   ],
   [/No leader\.|responding, no leader/, () => [hasNoLeader]],
-  [/No quorum|Too few voters|too few, as far/, () => [hasNoQuorum]],
+  [/No quorum|Too few voters|Too few respond/, () => [hasNoQuorum]],
   [/^(infra\d) does not respond\./, (name) => [isAway(name)]],
   [/Leadership is changing/, () => [(members) => !members.every(({ name }) => follows(members, name))]],
   [/will time out next|A candidate is waiting/, () => [() => false]],

@@ -18,6 +18,8 @@ import type { Place } from "#web/addresses/place.ts";
 import type { Session } from "#web/watch/state/session.ts";
 
 const attachment = new Attachment();
+/** The parameters of the address that leads to the attached cluster. */
+let attachedQuery = new URLSearchParams();
 let words: Words;
 /** Null while the page is not attached. */
 let cluster: AttachedCluster | null = $state.raw(null);
@@ -98,15 +100,23 @@ let isConnecting = $state(false);
 
 // The addresses that `cluster start` and `cluster view` print lead here.
 $effect(() => {
-  const runner = LocalControl.at(asked.control ?? null);
-  const control = runner ?? LocalControl.at(asked.view ?? null);
-  if (control === null) return;
-  isConnecting = true;
-  void untrack(() => attachment.connectLocal(control)).then((answers) => {
-    isConnecting = false;
-    if (!answers && runner !== null) page.notice = () => text.runnerGone;
+  const { query } = router.place,
+    url = asked.control ?? asked.view;
+  untrack(() => {
+    // The navigation's link has no parameters. Without them, a reload would lose the cluster and its controls.
+    if (attachment.attached && String(query) === "") return router.scope.keepQuery(attachedQuery);
+    const isShown = attachment.attached && String(query) === String(attachedQuery);
+    if (url !== undefined && !isShown) void connectLocal(url, query);
   });
 });
+
+async function connectLocal(url: string, query: URLSearchParams): Promise<void> {
+  isConnecting = true;
+  const isAttached = await attachment.connectLocal(new LocalControl(url, { isByHand: url === asked.view }));
+  isConnecting = false;
+  if (isAttached) attachedQuery = query;
+  else page.notice = () => text.commandGone;
+}
 
 function connect(endpoints: readonly Endpoint[], login: Login | null): void {
   // The secret is for the link's first endpoint alone.
@@ -117,9 +127,11 @@ function connect(endpoints: readonly Endpoint[], login: Login | null): void {
   attachment.connect(endpoints, login, (one) => (one === observer ? `${observer}/${secret}` : undefined));
   // A reload or a link fills in the form. The page still sends no request before Connect is pressed.
   const listed = hasObserver ? [observer, ...endpoints.filter((one) => one !== observer)] : endpoints;
-  router.scope.keepQuery(
-    new URLSearchParams({ at: listed.map(hostOrUrl).join(","), ...(hasObserver && { secret }) }),
-  );
+  attachedQuery = new URLSearchParams({
+    at: listed.map(hostOrUrl).join(","),
+    ...(hasObserver && { secret }),
+  });
+  router.scope.keepQuery(attachedQuery);
 }
 
 const hostOrUrl = (endpoint: Endpoint) => (endpoint.startsWith("https:") ? endpoint : hostOf(endpoint));

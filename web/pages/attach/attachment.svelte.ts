@@ -2,10 +2,18 @@
 // and `detach`. Failures are stored as values for the page to show.
 
 import { createContext } from "svelte";
+import { shortId } from "#core/base/ids.ts";
 import { Adviser } from "./advice/adviser.svelte.ts";
 import { type Reading, situationOf } from "./advice/situation.ts";
 import { EndpointWatch, type TraceNews } from "./connection/endpoint_watch.svelte.ts";
-import { type Endpoint, ENDPOINT_COUNT_MAX, isNamedHost, readEndpoints } from "./connection/endpoints.ts";
+import {
+  type Endpoint,
+  ENDPOINT_COUNT_MAX,
+  isNamedHost,
+  isSameEndpoint,
+  readEndpoint,
+  readEndpoints,
+} from "./connection/endpoints.ts";
 import type { Json, RequestResult } from "./connection/gateway.ts";
 import { type FaultStatus, isExplained } from "./local/injected_faults.ts";
 import { tracedFaults } from "./local/traced_faults.ts";
@@ -14,6 +22,8 @@ import { KeyEditor } from "./editors/key_editor.svelte.ts";
 import { LeaseEditor } from "./editors/lease_editor.svelte.ts";
 import { mergedRates, type Rate } from "./connection/link_rates.ts";
 import type { LocalControl } from "./local/local_control.svelte.ts";
+import { endpointsNamedBy, membersSeenAt, rememberCluster } from "./connection/known_members.ts";
+import { memberIdAt } from "./connection/member_identity.ts";
 import { KeptEntries } from "./connection/kept_entries.ts";
 import { pause } from "./connection/pause.ts";
 import { type Login, type LoginProblem, loginProblemOf } from "./connection/login.ts";
@@ -77,7 +87,7 @@ export class Attachment {
       readings: this.#replies,
       foreign: this.foreign.map(({ endpoint }) => endpoint),
       user: this.#login?.name ?? null,
-      hasRunner: this.control?.isByHand === false,
+      hasRunner: Boolean(this.control?.runner),
     }), (advice) => this.faultStatus !== null && isExplained(advice, this.faultStatus));
   readonly loginProblem: LoginProblem | null = $derived.by(() =>
     loginProblemOf(this.own.map(({ error }) => error), this.source?.loginError ?? null)
@@ -126,8 +136,10 @@ export class Attachment {
   /** Client URLs that members advertise, and that are not polled. */
   readonly offers: readonly Endpoint[] = $derived.by(() => {
     // The runner names its own members. Only it knows where real etcd answers the page.
-    const others = this.control?.isByHand === false
-      ? this.nodes.filter(({ name }) => this.control!.status?.unmanaged.includes(name))
+    const others = this.control?.runner
+      ? this.nodes.filter(({ name }) =>
+        !this.control!.runner!.members.some((one) => one.name === name && !one.isExternal)
+      )
       : this.nodes;
     const offered = new Set(others.flatMap(({ offered }) => offered ?? []));
     return [...offered].filter((endpoint) => !this.#isPolled(endpoint));
@@ -138,6 +150,9 @@ export class Attachment {
   #sequencer = new EventSequencer();
   #agreement = new AgreedReplies();
   #history = new KnownHistory();
+  #listedAtMs = 0;
+  /** The members at whose endpoints the password may be sent. It outlasts a new login. */
+  #trustedIds: readonly HexId[] = [];
   #login: Login | null = null;
   #baseOf: BaseOf = DIRECT;
   /** Oldest first. */
@@ -164,6 +179,7 @@ export class Attachment {
     const { signal } = this.#abort;
     this.endpoints = endpoints.map((endpoint) => this.#watch(endpoint, true, signal));
     void this.#pollMembers(signal);
+    void this.#findKnownMembers(signal);
     void this.#tick(signal);
     void this.adviser.follow((endpoint, path) => this.#askAt(endpoint, path), signal);
     this.keys.follow(() => this.source?.gateway ?? null, signal);
@@ -172,16 +188,18 @@ export class Attachment {
 
   /**
    * Attaches to all members of `cluster start`, or to those that the user gave to `cluster view`.
-   * @returns false when it does not answer.
+   * @returns false if it does not answer, and this browser has never seen its cluster.
    */
-  async connectLocal(control: LocalControl, login: Login | null = null): Promise<boolean> {
-    if (!await control.refresh()) return false;
-    const { members, endpoints } = control.status!;
-    const named = control.isByHand
-      ? readEndpoints(endpoints!.join())
-      : members.map(({ clientUrl }) => clientUrl as Endpoint);
+  async connectLocal(control: LocalControl): Promise<boolean> {
+    await control.refresh();
+    const { status } = control;
+    const urls = status?.endpoints ??
+      status?.members.filter(({ isExternal }) => !isExternal).map(({ clientUrl }) => clientUrl);
+    const named = readEndpoints(
+      (urls ?? endpointsNamedBy(control.origin)).slice(0, ENDPOINT_COUNT_MAX).join(),
+    );
     if ("kind" in named) return false;
-    this.connect(named, login, (endpoint) => control.status?.bridges?.[endpoint]);
+    this.connect(named, null, (endpoint) => control.status?.bridges?.[endpoint]);
     this.#follow(control);
     return true;
   }
@@ -194,14 +212,15 @@ export class Attachment {
 
   /** Attaches to the same cluster again, as this user. */
   logIn(login: Login): void {
-    this.#reconnect(login);
+    this.#reconnect(login, this.own);
   }
 
   /** Forgets all that the page has seen, and polls the same addresses. */
-  #reconnect(login: Login | null): void {
-    const { control } = this;
-    const named = this.endpoints.filter(({ isNamed }) => isNamed).map(({ endpoint }) => endpoint);
-    this.connect(named, login, this.#baseOf);
+  #reconnect(login: Login | null, watches: readonly EndpointWatch[]): void {
+    const { control } = this, trustedIds = this.#trustedIds;
+    this.connect(this.#named, login, this.#baseOf);
+    this.#trustedIds = trustedIds;
+    for (const { endpoint } of watches) this.#startPolling(endpoint, { isNamed: false });
     if (control !== null) this.#follow(control);
   }
 
@@ -212,6 +231,7 @@ export class Attachment {
     this.#login = null;
     this.endpoints = [];
     this.#replies = [];
+    this.#trustedIds = [];
     this.members = null;
     this.clusterId = null;
     this.events = [];
@@ -301,8 +321,12 @@ export class Attachment {
     return await watch?.gateway.ask(path, {}, HASH_MS_MAX) ?? { kind: "silent", why: "unreachable" };
   }
 
+  get #named(): readonly Endpoint[] {
+    return this.endpoints.filter(({ isNamed }) => isNamed).map(({ endpoint }) => endpoint);
+  }
+
   #isPolled(endpoint: Endpoint): boolean {
-    return this.endpoints.some((watch) => watch.endpoint === endpoint);
+    return this.endpoints.some((watch) => isSameEndpoint(watch.endpoint, endpoint));
   }
 
   #startPolling(endpoint: Endpoint, { isNamed }: { readonly isNamed: boolean }): void {
@@ -325,7 +349,36 @@ export class Attachment {
       onUpdate: () => this.#handlePoll(watch, signal),
       onBeat: (news) => this.#handleBeat(news, signal),
     });
+    // The visitor has not typed this address, and another cluster may have taken it from a stopped member.
+    if (!isNamed) {
+      watch.gateway.mayLogIn = async () => {
+        const id = await memberIdAt(endpoint, signal);
+        return id !== null && this.#trustedIds.includes(id);
+      };
+    }
     return watch;
+  }
+
+  /** While no named endpoint answers, looks for the members that an earlier visit or `cluster view` has seen. */
+  async #findKnownMembers(signal: AbortSignal): Promise<void> {
+    while (await pause(NOW_EVERY_MS, signal), !signal.aborted && !this.members?.length) {
+      if (!this.endpoints.every(({ isNamed, error }) => !isNamed || error?.kind === "silent")) continue;
+      const named = this.#named;
+      const reported = this.control?.status?.knownMembers?.filter(({ endpoint }) =>
+        readEndpoint(endpoint) === endpoint && isNamedHost(endpoint, named)
+      );
+      const known = [...reported ?? [], ...membersSeenAt(named)].filter(({ endpoint }) =>
+        !this.#isPolled(endpoint)
+      );
+      await Promise.all([
+        ...known.map(async ({ id, endpoint }) => {
+          if (await memberIdAt(endpoint, signal) !== id || signal.aborted || this.members?.length) return;
+          this.#trustedIds = [...this.#trustedIds, id];
+          this.#startPolling(endpoint, { isNamed: false });
+        }),
+        pause(MEMBERS_EVERY_MS, signal),
+      ]);
+    }
   }
 
   #handlePoll(watch: EndpointWatch, signal: AbortSignal): void {
@@ -334,7 +387,7 @@ export class Attachment {
     this.#history.take(watch.reply, { clusterId: this.clusterId, nowMs: Date.now() });
     if (!this.#history.isStartedOver) return this.#handleUpdate(signal);
     // The old cluster's users are gone too.
-    this.#reconnect(null);
+    this.#reconnect(null, this.endpoints);
     this.#sequencer = new EventSequencer({ isStartedOver: true });
   }
 
@@ -353,6 +406,10 @@ export class Attachment {
       delays: this.faultStatus?.delays,
       lastCut: this.#lastCut(),
       polledAtMs: Math.min(...polled.map(({ polledAtMs }) => polledAtMs)),
+      listedAtMs: this.#listedAtMs,
+      leaving: this.#tracedLogs.flatMap(({ log }) =>
+        log.flatMap(({ details }) => details?.kind === "remove" ? shortId(details.member) : [])
+      ),
       awaitsVotes: this.#awaitsVotes(),
       statuses: this.#answering.map(({ status }) => status!),
       lastHeardMs: (id) => this.#watchOf(id)?.heardAtMs ?? 0,
@@ -420,11 +477,14 @@ export class Attachment {
 
   async #pollMembers(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
+      const askedAtMs = Date.now();
       const asked = await this.#mostUpToDate()?.gateway.ask("/v3/cluster/member/list", {});
       if (signal.aborted) return;
+      const isAnswerAwaited = asked?.kind === "silent" || (asked === undefined && this.#answering.length > 0);
+      if (!isAnswerAwaited) this.#listedAtMs = askedAtMs;
       if (asked?.kind === "ok") this.#updateMembers(readMembers(asked.value));
       // An open watch survives `auth enable`, but the runner's membership changes need the login.
-      if (this.control?.isByHand === false && this.#login === null) {
+      if (this.control?.runner && this.#login === null) {
         void this.source?.gateway.ask("/v3/kv/range", ACCESS_PROBE);
       }
       if (asked !== undefined) this.members ??= [];
@@ -454,10 +514,14 @@ export class Attachment {
     if (members === null || members.length === 0) return;
     this.members = members;
     for (const watch of this.endpoints) this.#followList(watch, members);
-    const named = this.endpoints.filter(({ isNamed }) => isNamed).map(({ endpoint }) => endpoint);
+    this.#trustedIds = members.map(({ id }) => id);
+    const named = this.#named, seen = membersSeenAt(named);
     for (const offer of this.offers) {
-      if (isNamedHost(offer, named)) this.#startPolling(offer, { isNamed: false });
+      const wasPolled = seen.some(({ id, endpoint }) => endpoint === offer && this.#trustedIds.includes(id));
+      if (wasPolled || isNamedHost(offer, named)) this.#startPolling(offer, { isNamed: false });
     }
+    const polled = this.nodes.flatMap(({ id, endpoint }) => id && endpoint ? [{ id, endpoint }] : []);
+    rememberCluster({ named, command: this.control?.origin ?? null, members: polled });
     this.#handleUpdate(this.#abort.signal);
   }
 
@@ -474,7 +538,7 @@ export class Attachment {
   }
 
   #isAdvertised(endpoint: Endpoint): boolean {
-    return this.members?.flatMap(advertisedEndpoints).includes(endpoint) ?? false;
+    return this.members?.flatMap(advertisedEndpoints).some((one) => isSameEndpoint(one, endpoint)) ?? false;
   }
 
   /**
@@ -484,7 +548,9 @@ export class Attachment {
   #followRunner(): void {
     const members = this.control?.runner?.members;
     if (members === undefined) return;
-    for (const { clientUrl, running } of members) if (running) this.alsoAsk(clientUrl as Endpoint);
+    for (const { clientUrl, running, isExternal } of members) {
+      if (running && !isExternal) this.alsoAsk(clientUrl);
+    }
     for (const watch of this.endpoints.filter(({ error }) => error?.kind === "silent")) {
       const member = members.find(({ clientUrl }) => clientUrl === watch.endpoint);
       if (member?.running && !member.paused) watch.retry();
@@ -499,6 +565,7 @@ export class Attachment {
       this.#followWrites();
       this.#agree();
       this.#alignReports();
+      if (this.#sequencer.awaitsList) this.#wakeMembers.abort();
       if (this.#sequencer.isWaiting) this.own.forEach((watch) => watch.retry());
       await pause(NOW_EVERY_MS, signal);
     }

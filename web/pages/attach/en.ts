@@ -98,8 +98,8 @@ export const attachEn = {
   newEndpoint: (host: string) => `Connect to ${host} too`,
 
   attachedTo: (host: string) => `attached · ${host}`,
-  runnerGone: "That cluster has stopped. Run cluster start again, and open the new address that it prints.",
-  viewGone: "cluster view has stopped, so this page can only watch. To inject faults, run it again.",
+  commandGone:
+    "The command that opened this view has ended, so the page can now only watch. For its controls, run it again and open the new address.",
   forFaults:
     "For buttons that write and cut links, open the address that `cluster start` or `cluster view` prints.",
   local: {
@@ -142,11 +142,12 @@ export const attachEn = {
     `${answering} responding, ${apart} out of touch with the leader.`,
   answersCaughtUp: (answering: number, caughtUp: number) => `${answering} responding, ${caughtUp} caught up.`,
   quorumAnswers: (answering: number, needed: number): string =>
-    answering >= needed
-      ? `${answering} responding, ${
-        answering === needed ? "with none to spare" : `${answering - needed} to spare`
-      }.`
-      : `${answering === 0 ? "None" : answering} responding: too few, as far as this page can tell.`,
+    `${answering} responding, ${
+      answering === needed ? "with none to spare" : `${answering - needed} to spare`
+    }.`,
+  tooFew: "Too few respond for a quorum.",
+  tooFewAnswers: (answering: number, needed: number, voters: number) =>
+    `${answering} of ${voters}; it takes ${needed}.`,
 
   roles: {
     leader: "leader",
@@ -221,7 +222,17 @@ export const attachEn = {
     ],
   },
   duties: adviceEn,
-  messageRate: (count: string) => `${count} msg/s`,
+  messageRate: (count: string, what: string) => `${count} ${what}/s`,
+  /** By the kind of message. */
+  counted: {
+    vote: "vote requests",
+    preVote: "pre-votes",
+    snapshot: "snapshots",
+    append: "appends",
+    heartbeat: "heartbeats",
+    readIndex: "reads",
+    propose: "proposals",
+  },
   log: {
     notDrawn: "What is not drawn",
     upTo: (index: number) => `≤ ${figure(index)}`,

@@ -74,8 +74,7 @@ export const attachZh: AttachStrings = {
   newEndpoint: (host) => `同时查询 ${host}`,
 
   attachedTo: (host) => `已连接 · ${host}`,
-  runnerGone: "这个集群已经停止。请重新运行 cluster start，再打开它打印的新地址。",
-  viewGone: "cluster view 已经停止，本页面只能观察。要注入故障，请重新运行它。",
+  commandGone: "打开这个视图的命令已经结束，本页面现在只能观察。要恢复控制，请重新运行它，再打开新的地址。",
   forFaults: "要使用写入和切断链路的按钮，请打开 `cluster start` 或 `cluster view` 打印的地址。",
   local: {
     healBy: "要恢复网络，请在成员所在的机器上运行：",
@@ -113,11 +112,11 @@ export const attachZh: AttachStrings = {
   answersApart: (answering, apart) => `${answering} 个有响应，其中 ${apart} 个与领导者失联。`,
   answersCaughtUp: (answering, caughtUp) => `${answering} 个有响应，其中 ${caughtUp} 个已追上日志。`,
   quorumAnswers: (answering, needed) =>
-    answering >= needed
-      ? `${answering} 个有响应，${
-        answering === needed ? "不能再有故障" : `可容忍 ${answering - needed} 个故障`
-      }。`
-      : `${answering === 0 ? "都没有响应" : `只有 ${answering} 个有响应`}：从这个页面看，不到多数。`,
+    `${answering} 个有响应，${
+      answering === needed ? "不能再有故障" : `可容忍 ${answering - needed} 个故障`
+    }。`,
+  tooFew: "有响应的成员不够法定人数。",
+  tooFewAnswers: (answering, needed, voters) => `${voters} 个中有 ${answering} 个，需要 ${needed} 个。`,
 
   roles: {
     leader: "领导者",
@@ -185,7 +184,16 @@ export const attachZh: AttachStrings = {
     ],
   },
   duties: adviceZh,
-  messageRate: (count) => `${count} 条/秒`,
+  messageRate: (count, what) => `${what} ${count}/秒`,
+  counted: {
+    vote: "拉票",
+    preVote: "预投票",
+    snapshot: "快照",
+    append: "追加",
+    heartbeat: "心跳",
+    readIndex: "读取",
+    propose: "提案",
+  },
   log: {
     notDrawn: "没有画出的内容",
     upTo: (index) => `≤ ${figure(index)}`,

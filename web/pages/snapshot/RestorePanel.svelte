@@ -28,6 +28,7 @@ const session = getSession();
 let size = $state(3);
 let asked = $state(false);
 let program: RestoreProgram = $state("etcd");
+const hasValidHash = $derived(summary.hash.kind === "matches");
 const fits = $derived(summary.status.totalSizeBytes <= HERE_BYTES_MAX);
 
 async function restore(): Promise<void> {
@@ -76,7 +77,7 @@ async function restore(): Promise<void> {
     </span>
   </div>
   <CopyBlock
-    command={restoreCommands(program, { fileName, size, token: `restored-${Date.now()}` })}
+    command={restoreCommands(program, { fileName, size, token: `restored-${Date.now()}`, hasValidHash })}
     text={panelStrings(page.language).copy} />
 </section>
 

@@ -18,6 +18,7 @@ import FilePicker from "../../kit/FilePicker.svelte";
 import KeyTable from "./KeyTable.svelte";
 import RestorePanel from "./RestorePanel.svelte";
 import SummaryPanel from "./SummaryPanel.svelte";
+import { saveFile } from "#web/kit/save_file.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import FileDrop from "../../kit/FileDrop.svelte";
 import { leaderOf } from "#core/cluster/frame/reading.ts";
@@ -29,6 +30,12 @@ const text: SnapshotStrings = $derived(page.language === "zh" ? snapshotZh : sna
 const opened = $derived(view.state);
 let picker: FilePicker | undefined = $state();
 let over = $state(false);
+/** It exists only in this tab, and the restore commands need it on the disk. */
+let ownFile: File | null = $state.raw(null);
+
+async function save(file: File): Promise<void> {
+  saveFile(file.name, "application/octet-stream", new Uint8Array(await file.arrayBuffer()));
+}
 
 /** Takes a snapshot of the cluster in this tab, from its leader. */
 async function readOwn(): Promise<void> {
@@ -38,7 +45,8 @@ async function readOwn(): Promise<void> {
   const { name } = await operator.resolve((frame) => leaderOf(frame) ?? frame.members[0]!);
   const bytes = await scope.wait(clients.snapshotFile(name));
   stageLock.rest();
-  await view.read(new File([bytes], `${name}.db`));
+  ownFile = new File([bytes], `${name}.db`);
+  await view.read(ownFile);
 }
 </script>
 
@@ -58,6 +66,12 @@ async function readOwn(): Promise<void> {
       </button>
       <span class="small-label">{text.drop}</span>
       {#if opened.kind === "open"}<b class="file break-anywhere">{opened.file.name}</b>{/if}
+      {#if opened.kind === "open" && opened.file === ownFile}<button
+          type="button"
+          class="btn"
+          onclick={() => page.act(save(ownFile!))}>
+          {text.save}
+        </button>{/if}
     </div>
 
     <div {@attach announcedOnChange}>
@@ -81,7 +95,9 @@ async function readOwn(): Promise<void> {
       </p>
     {:else if opened.kind === "error"}
       {const { file } = $derived(opened)}
-      <p class="warn" role="alert">{text.notOpened(file.name, page.text.reason(opened.why))}</p>
+      <p class="warn" role="alert">
+        {text.notOpened(file.name, opened.why.kind === "noHash" ? text.noHash : page.text.reason(opened.why))}
+      </p>
       {#if opened.canSkipHash}<button
           type="button"
           class="btn"

@@ -2,7 +2,7 @@
 // The summary of a snapshot: the result of its hash check, etcdctl's four figures, and the members of the
 // cluster.
 import type { SnapshotSummary } from "#workers/jobs/snapshot/snapshot_protocol.ts";
-import { bytesText } from "../../text/bytes.ts";
+import { humanBytes } from "#core/etcd/ctl/go_text.ts";
 import { type SnapshotStrings } from "./en.ts";
 
 let { summary, text }: { readonly summary: SnapshotSummary; readonly text: SnapshotStrings } = $props();
@@ -11,7 +11,7 @@ const figures = $derived([
   [text.figures.hash, status.hash.toString(16)],
   [text.figures.revision, String(status.revision)],
   [text.figures.totalKeys, String(status.totalKeys)],
-  [text.figures.totalSize, bytesText(status.totalSizeBytes)],
+  [text.figures.totalSize, humanBytes(status.totalSizeBytes)],
 ]);
 const more = $derived([
   [text.figures.keys, String(summary.keyCount)],

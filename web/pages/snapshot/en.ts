@@ -23,6 +23,8 @@ export const snapshotEn = {
   tooLarge: (name: string, size: string, max: string) =>
     `${name} is ${size}, more than a tab can hold at once (${max}). \`${FLOTILLA} restore\` reads files of any size.`,
   notOpened: (name: string, says: string) => `${name} was not opened: ${says}.`,
+  noHash: "it does not end with a SHA-256: it was truncated, or copied from a data directory",
+  save: "Save it",
   readAnyway: "Read it anyway",
   broken: (why: string) => `The file could not be read: ${why}. Reload the page and try again.`,
   hash: {

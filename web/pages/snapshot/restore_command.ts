@@ -13,7 +13,12 @@ export type RestoreProgram = "etcd" | "flotilla";
  */
 export function restoreCommands(
   program: RestoreProgram,
-  { fileName, size, token }: { readonly fileName: string; readonly size: number; readonly token: string },
+  { fileName, size, token, hasValidHash }: {
+    readonly fileName: string;
+    readonly size: number;
+    readonly token: string;
+    readonly hasValidHash: boolean;
+  },
 ): string {
   const members = initialMembers(size);
   const cluster = members.map(({ name, peerUrls }) => `${name}=${peerUrls[0]}`).join(",");
@@ -24,6 +29,7 @@ export function restoreCommands(
   return members.map(({ name, peerUrls }) =>
     [
       begin,
+      ...hasValidHash ? [] : ["--skip-hash-check"],
       `--name ${name}`,
       `--initial-cluster ${cluster}`,
       `--initial-cluster-token ${token}`,

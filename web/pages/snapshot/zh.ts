@@ -20,6 +20,8 @@ export const snapshotZh: SnapshotStrings = {
   tooLarge: (name, size, max) =>
     `${name} 有 ${size}，超过一个标签页能一次容纳的大小（${max}）。\`${FLOTILLA} restore\` 不限大小。`,
   notOpened: (name, says) => `没有打开 ${name}：${says}。`,
+  noHash: "结尾没有 SHA-256：文件被截断，或是从数据目录里复制出来的",
+  save: "保存文件",
   readAnyway: "仍然读取",
   broken: (why) => `文件读不出来：${why}。请刷新页面再试。`,
   hash: {

@@ -2,7 +2,7 @@
 // that belong to no listed member.
 
 import { majorityOf } from "#core/member/raft/quorum.ts";
-import { type Endpoint, hostOf, readEndpoint } from "./endpoints.ts";
+import { type Endpoint, hostOf, isSameEndpoint, readEndpoint } from "./endpoints.ts";
 import type { NoResponse, Refused } from "./gateway.ts";
 import { isAccessDenied } from "./login.ts";
 import type { HexId, ListedMember, Status } from "./responses.ts";
@@ -80,7 +80,9 @@ export function nodesOf(
   const listed = [...members ?? []].sort(byName).map((member): AttachedNode => {
     const urls = advertisedEndpoints(member);
     const reading = claimEndpoint(({ status }) => status?.header.memberId === member.id) ??
-      claimEndpoint(({ endpoint, status }) => status === null && urls.includes(endpoint));
+      claimEndpoint(({ endpoint, status }) =>
+        status === null && urls.some((url) => isSameEndpoint(url, endpoint))
+      );
     return {
       key: member.id,
       id: member.id,

@@ -59,6 +59,12 @@ export function isNamedHost(url: Endpoint, named: readonly Endpoint[]): boolean 
   return named.some((one) => machineOf(one) === host);
 }
 
+/** A member may advertise 127.0.0.1 where the visitor has typed localhost. */
+export function isSameEndpoint(a: Endpoint, b: Endpoint): boolean {
+  const resolved = (endpoint: Endpoint) => endpoint.replace("//localhost:", "//127.0.0.1:");
+  return resolved(a) === resolved(b);
+}
+
 /** All names of the local machine count as one. */
 function machineOf(endpoint: Endpoint): string {
   const { hostname } = new URL(endpoint);

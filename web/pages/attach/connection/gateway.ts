@@ -27,6 +27,8 @@ const FETCH_DEFAULTS: RequestInit = {
 export class Gateway {
   /** Called with each refusal that requires a login, and with null after each successful KV request. */
   onAccess: (refusal: Refused | null) => void = () => {};
+  /** Asked before the password is sent. */
+  mayLogIn: () => Promise<boolean> = () => Promise.resolve(true);
   readonly endpoint: Endpoint;
   /** What each path is appended to: the endpoint, or a URL with a secret that stands for it. */
   readonly base: string;
@@ -43,9 +45,10 @@ export class Gateway {
     this.endpoint = endpoint;
     this.base = base;
     this.#signal = signal;
-    this.#tokens = new TokenSource(login, ({ name, password }) => {
+    this.#tokens = new TokenSource(login, async ({ name, password }) => {
+      if (!await this.mayLogIn()) return { kind: "silent", why: "unreachable" };
       const init = { method: "POST", body: JSON.stringify({ name, password }) };
-      return this.#fetchJson("/v3/auth/authenticate", init, REQUEST_TIMEOUT_MS);
+      return await this.#fetchJson("/v3/auth/authenticate", init, REQUEST_TIMEOUT_MS);
     });
   }
 

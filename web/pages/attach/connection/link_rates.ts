@@ -15,7 +15,7 @@ export interface Rate {
  * The message kinds that get a label, most informative first. Replies are omitted, since one follows each
  * request.
  */
-const SHOWN: readonly MessageKind[] = [
+const SHOWN = [
   "vote",
   "preVote",
   "snapshot",
@@ -23,7 +23,11 @@ const SHOWN: readonly MessageKind[] = [
   "heartbeat",
   "readIndex",
   "propose",
-];
+] as const;
+
+export type CountedKind = typeof SHOWN[number];
+
+const rankOf = (kind: MessageKind) => SHOWN.indexOf(kind as CountedKind);
 
 /** @param reports the rates that each traced member reports, with its id. */
 export function mergedRates(
@@ -31,7 +35,7 @@ export function mergedRates(
 ): readonly Rate[] {
   const reporters = new Set(reports.map(({ by }) => by));
   return reports.flatMap(({ by, rates }) =>
-    rates.filter(({ from, kind }) => SHOWN.includes(kind) && (from === by || !reporters.has(from)))
+    rates.filter(({ from, kind }) => rankOf(kind) >= 0 && (from === by || !reporters.has(from)))
   );
 }
 
@@ -39,6 +43,6 @@ export function mergedRates(
 export function ratesOn(rates: readonly Rate[], a: HexId, b: HexId, count: number): readonly Rate[] {
   return rates
     .filter(({ from, to }) => (from === a && to === b) || (from === b && to === a))
-    .sort((x, y) => SHOWN.indexOf(x.kind) - SHOWN.indexOf(y.kind) || y.perSecond - x.perSecond)
+    .sort((x, y) => rankOf(x.kind) - rankOf(y.kind) || y.perSecond - x.perSecond)
     .slice(0, count);
 }

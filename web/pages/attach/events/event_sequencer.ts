@@ -5,8 +5,9 @@ import { countVoters, isHealthUnknown } from "../connection/attached_nodes.ts";
 import type { HexId } from "../connection/responses.ts";
 import { LeaderlessClock, type TimedReading } from "./leaderless_clock.ts";
 import { type EventEntry, EventObserver, type ObservedEvent } from "./observed_events.ts";
+import { type ListEvidence, SilenceHold } from "./silence_hold.ts";
 
-export interface Evidence extends TimedReading {
+export interface Evidence extends TimedReading, ListEvidence {
   /** Every source has been polled at this time or later. */
   readonly polledAtMs: number;
   /** A poll has revealed a new leader before the traces have brought the votes for it. */
@@ -24,6 +25,7 @@ const EFFECTS: readonly ObservedEvent["kind"][] = ["voted", "handedOver", "disca
 
 export class EventSequencer {
   readonly #observer: EventObserver;
+  readonly #hold = new SilenceHold();
   readonly #clock = new LeaderlessClock();
   /** When the first of the waiting effects was seen; null if none waits. */
   #effectAtMs: number | null = null;
@@ -44,6 +46,11 @@ export class EventSequencer {
     return this.#effectAtMs !== null;
   }
 
+  /** While this holds, the member list should be read without delay. */
+  get awaitsList(): boolean {
+    return this.#hold.isHolding;
+  }
+
   /** Adds an event that no reading shows. */
   add(atMs: number, what: ObservedEvent): void {
     if (this.entries.length > 0 && EFFECTS.includes(what.kind)) this.#effectAtMs ??= atMs;
@@ -55,6 +62,8 @@ export class EventSequencer {
     if (this.#observer.changesLeader(evidence)) this.#effectAtMs ??= nowMs;
     const failedTerms = this.#clock.take(evidence, nowMs);
     if (failedTerms !== null) this.#failedTerms = failedTerms;
+    this.#hold.take(evidence, nowMs);
+    if (this.awaitsList && this.entries.length > 0) return;
     const effectAtMs = this.#effectAtMs ?? nowMs;
     const silentVoters = this.#silentParticipants(evidence);
     const isComplete = evidence.polledAtMs > effectAtMs && !evidence.awaitsVotes &&

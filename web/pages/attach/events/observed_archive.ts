@@ -12,11 +12,25 @@ import type { EventEntry, ObservedEvent } from "./observed_events.ts";
 
 type Named = Pick<HostedMember, "id" | "name">;
 
+const ABOUT_REQUESTS: readonly ObservedEvent["kind"][] = [
+  "wrote",
+  "writeFailed",
+  "writeLost",
+  "writeCommitted",
+  "read",
+  "readFailed",
+  "deleted",
+  "deletedNothing",
+  "deleteFailed",
+];
+
 export class ObservedArchive {
   /** It grows in place. */
   readonly events: ClusterEvent[] = [];
   /** The time of the first event that the last call of `take` added. */
   newsSinceMs = 0;
+  /** The time of the last event that is not about a request of this page. */
+  changedAtMs = 0;
   /** Every member that was ever listed, since events go on naming a removed one. */
   former: readonly Named[] = [];
   #takenNumber = 0;
@@ -37,6 +51,7 @@ export class ObservedArchive {
       const atMs = Math.max(seenMs, earliestMs, this.events.at(-1)?.atMs ?? 0);
       if (at === 0) this.newsSinceMs = atMs;
       this.#takenNumber = number;
+      if (!ABOUT_REQUESTS.includes(what.kind)) this.changedAtMs = atMs;
       for (const event of this.#eventsOf(what)) {
         keepByTime(this.events, { number: (this.events.at(-1)?.number ?? 0) + 1, atMs, ...event });
       }

@@ -27,7 +27,9 @@ export function injectedFaults(
   const namesOf = (matches: (member: Member) => boolean) =>
     members.filter(matches).map(({ name }) => name as MemberId);
   const paused = namesOf((member) => member.paused);
-  const stopped = namesOf(({ name, running }) => !isByHand && !running && !wiped.includes(name));
+  const stopped = namesOf(({ name, running, isExternal }) =>
+    !isByHand && !isExternal && !running && !wiped.includes(name)
+  );
   const cutCount = (name: string) => cuts.filter(({ from, to }) => from === name || to === name).length;
   const isolated = namesOf(({ name }) => cuts.length > 0 && cutCount(name) === 2 * (members.length - 1));
   const isOnlyIsolation = cuts.every(({ from, to }) => isolated.includes(from) || isolated.includes(to));

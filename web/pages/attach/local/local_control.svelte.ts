@@ -15,7 +15,6 @@ import {
   RELAY_ACTIONS,
 } from "#core/cluster/local_status.ts";
 import { type InjectedFault, injectedFaults } from "./injected_faults.ts";
-import { isLocalCommand } from "../connection/local_command.ts";
 import type { Login } from "../connection/login.ts";
 import { pause } from "../connection/pause.ts";
 
@@ -34,7 +33,9 @@ export class LocalControl {
   /** The same, unless the members were started by hand: then only their links are known, and can be changed. */
   readonly runner: LocalStatus | null = $derived(this.status?.isByHand ? null : this.status);
   /** It belongs to `cluster view`, whose members outlive it. */
-  isByHand = $state(false);
+  readonly isByHand: boolean;
+  /** Identifies the command without its secret. */
+  readonly origin: string;
   /** For membership changes, if authentication is on. */
   login: Login | null = null;
   /** It waits for the visitor's consent. */
@@ -50,12 +51,11 @@ export class LocalControl {
   readonly #url: string;
   #askedCount = 0;
 
-  static at(url: string | null): LocalControl | null {
-    return isLocalCommand(url) ? new LocalControl(url) : null;
-  }
-
-  private constructor(url: string) {
+  /** @param url as the command has printed it. */
+  constructor(url: string, { isByHand }: { readonly isByHand: boolean }) {
     this.#url = `${url}/cluster`;
+    this.origin = new URL(url).origin;
+    this.isByHand = isByHand;
   }
 
   /** @returns whether the command answers. */
@@ -110,7 +110,7 @@ export class LocalControl {
       : [...PROCESS_ACTIONS, ...(hasRelays ? RELAY_ACTIONS : holdsFaults ? LINK_ACTIONS : [])];
     const stateOf = ({ name, state, view }: HostedMember): HostedMember["state"] => {
       const process = this.runner?.members.find((member) => member.name === name);
-      if (process === undefined) return state;
+      if (process === undefined || process.isExternal) return state;
       return !process.running
         ? "stopped"
         : process.paused
@@ -135,6 +135,5 @@ export class LocalControl {
     // Ignore a stale response, which could overwrite the result of a later action.
     if (asked === this.#askedCount) this.status = answer;
     this.polledAtMs = Date.now();
-    this.isByHand = answer.isByHand === true;
   }
 }

@@ -38,7 +38,5 @@ const faults = $derived(canRepair ? control!.faults : faultStatus ? injectedFaul
 {#if control?.isChanging}<p class="sub" {@attach announced}>{text.changing}</p>{/if}
 {#if control?.status?.unmanaged.length}<p class="sub">{text.unmanaged(control.status.unmanaged)}</p>{/if}
 {#if control?.status === null}
-  <p class={control.isByHand ? "sub" : "warn"} {@attach announced}>
-    {control.isByHand ? words.text.viewGone : words.text.runnerGone}
-  </p>
+  <p class="sub" {@attach announced}>{words.text.commandGone}</p>
 {/if}

@@ -6,7 +6,7 @@ import type { Area, RingLayout } from "#web/kit/geometry/ring_layout.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getAttachment } from "../attachment.svelte.ts";
 import { placeRateLabels, type RatedLink } from "./link_figures.ts";
-import { type Rate, ratesOn } from "../connection/link_rates.ts";
+import { type CountedKind, type Rate, ratesOn } from "../connection/link_rates.ts";
 import { getWords } from "../words.svelte.ts";
 
 interface Props {
@@ -39,9 +39,10 @@ const links = $derived.by((): readonly RatedLink[] => {
     }),
   );
 });
-const formatRate = ({ perSecond }: Rate) =>
+const formatRate = ({ perSecond, kind }: Rate) =>
   words.text.messageRate(
     words.figure(perSecond < 9.95 ? Math.max(Math.round(perSecond * 10), 1) / 10 : Math.round(perSecond)),
+    words.text.counted[kind as CountedKind],
   );
 const figures = $derived(placeRateLabels(links, { layout, formatRate, taken }));
 </script>

@@ -53,9 +53,15 @@ export class AttachedCluster extends ShownCluster {
   /** @param entries the newest events, with or without those of earlier calls. */
   show({ en, zh }: Frames, entries: readonly EventEntry[]): void {
     const hasEvents = this.#observed.take(entries, en.members, this.#pausedAtMs ?? 0);
-    const { former, events } = this.#observed;
+    const { former, events, changedAtMs } = this.#observed;
     const recent = hasEvents ? eventsUntil(events, Infinity) : this.#newest?.en.events ?? [];
-    this.#newest = { en: { ...en, former, events: recent }, zh: { ...zh, former, events: recent } };
+    const completed = (frame: ClusterFrame) => ({
+      ...frame,
+      former,
+      events: recent,
+      reported: { ...frame.reported!, changedAtMs },
+    });
+    this.#newest = { en: completed(en), zh: completed(zh) };
     // The frame that shows an event is dated by it, so that its chapter opens on that frame.
     if (events.length > 0) {
       this.#record.add(hasEvents ? this.#observed.newsSinceMs : Date.now(), this.#newest, hasEvents);

@@ -14,21 +14,21 @@ export function observedQuorum(attachment: Attachment, text: AttachStrings): Rep
   // Voters that respond but do not follow the leader add no fault tolerance.
   const apart = adviser.situation.absent.filter(({ status, isLearner }) => status !== null && !isLearner);
   const caughtUp = caughtUpVoters(adviser.situation, adviser.findings.rounds);
-  return {
-    pips: nodes.filter(({ id, isLearner }) => id !== null && !isLearner)
-      .map(({ state }) => state === "answers" ? "up" : "unheard"),
-    quorum: text.quorum(needed, voters),
-    sentence: sentence(),
-  };
+  const pips = nodes.filter(({ id, isLearner }) => id !== null && !isLearner)
+    .map(({ state }) => state === "answers" ? "up" : "unheard");
+  const hasQuorum = answering >= needed;
+  const isAwaited = nodes.some(({ id, state }) => id !== null && state === "asking");
+  // A narrow bar drops the second sentence.
+  return hasQuorum || isChanging || isAwaited
+    ? { pips, quorum: text.quorum(needed, voters), sentence: sentence() }
+    : { pips, quorum: text.tooFew, sentence: text.tooFewAnswers(answering, needed, voters) };
 
   function sentence(): string {
     if (isChanging) return text.words.changing[0]!;
-    const hasQuorum = answering >= needed;
-    const isAwaited = nodes.some(({ id, state }) => id !== null && state === "asking");
     if (isAwaited && (!hasQuorum || leader === null)) return text.words.awaited[0]!;
-    if (leader === null && hasQuorum) return text.answersWithoutLeader(answering);
+    if (leader === null) return text.answersWithoutLeader(answering);
     if (leader !== null && apart.length > 0) return text.answersApart(answering, apart.length);
-    const isLagging = hasQuorum && caughtUp.length < adviser.situation.working.length;
+    const isLagging = caughtUp.length < adviser.situation.working.length;
     return isLagging
       ? text.answersCaughtUp(answering, caughtUp.length)
       : text.quorumAnswers(answering, needed);

@@ -1,7 +1,8 @@
 // `cluster view`: serves the live view of members that run in other terminals, or on other machines.
 
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
-import type { LocalStatus } from "#core/cluster/local_status.ts";
+import { shortId } from "#core/base/ids.ts";
+import type { MemberInfo } from "#core/member/io.ts";
 import { readClientUrls } from "#core/etcd/join/shorthand.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
 import type { Language } from "#core/base/language.ts";
@@ -13,6 +14,7 @@ import { ClusterError } from "../text/cluster_error.ts";
 import { findCluster, searchedEndpoints } from "../external/endpoint_search.ts";
 import { ExternalCluster } from "../external/external_cluster.ts";
 import { PageControl, type Shown } from "../page/page_control.ts";
+import { isRemote, onLoopback } from "../processes/members.ts";
 import { END_SIGNALS } from "./start.ts";
 import { RUN } from "../text/sentences.ts";
 import { phraseIn } from "../text/sentences_zh.ts";
@@ -52,29 +54,27 @@ export async function viewCluster(
  */
 export function viewOf(named: readonly string[]): Shown {
   let cluster = new ExternalCluster(named);
-  /** The first cluster that has answered, as it was then. */
-  let first: LocalStatus | null = null;
+  /** The list of the first cluster that has answered. */
+  let firstList: readonly MemberInfo[] = [];
   const search = async () => {
     const found = await findCluster(named.length > 0 ? [named] : searchedEndpoints());
-    if (found === null) return;
-    first = found.status;
-    cluster = found instanceof ExternalCluster ? found : new ExternalCluster([...named, ...urlsIn(first)]);
+    firstList = found?.list ?? [];
+    if (found instanceof ExternalCluster) cluster = found;
   };
   return {
     get status() {
-      const { status } = cluster, learnedEndpoints = urlsIn(status.members.length > 0 ? status : first);
-      const endpoints = [named, urlsIn(first), [DEFAULT_ENDPOINT]].find(({ length }) => length > 0);
-      return { ...status, endpoints, learnedEndpoints };
+      const knownMembers = (cluster.list.length > 0 ? cluster.list : firstList).flatMap((
+        { id, clientUrls },
+      ) => clientUrls.map((endpoint) => ({ id: shortId(id), endpoint })));
+      const urls = firstList.flatMap(({ clientUrls }) => clientUrls).filter((url) => /^https?:/.test(url));
+      const local = urls.find((url) => !isRemote(url)) ?? (urls[0] ? onLoopback(urls[0]) : DEFAULT_ENDPOINT);
+      return { ...cluster.status, endpoints: named.length > 0 ? named : [local], knownMembers };
     },
     act: (commands) => cluster.act(commands),
     // Members that take no faults can still be watched.
     beforeStatus: () =>
-      (first === null ? search() : cluster.refresh()).catch((error) => {
+      (firstList.length === 0 ? search() : cluster.refresh()).catch((error) => {
         if (!(error instanceof ClusterError)) throw error;
       }),
   };
-}
-
-function urlsIn(status: LocalStatus | null): string[] {
-  return status?.members.map(({ clientUrl }) => clientUrl).filter((url) => /^https?:/.test(url)) ?? [];
 }

@@ -46,18 +46,22 @@ export class ApiCluster implements Cluster {
     return first ? new ApiCluster(first, login) : null;
   }
 
+  get list(): readonly MemberInfo[] {
+    return this.#first.members;
+  }
+
   get status(): LocalStatus {
     const answered = [...this.#statuses.values()];
     const newest = answered.filter(({ raftTerm }) => answered.every((other) => other.raftTerm <= raftTerm));
     const leader = newest.find(({ leader }) => leader !== 0n)?.leader;
-    return listedStatus(this.#first.members, {
+    return listedStatus(this.list, {
       leader: leader === undefined ? undefined : uint64ToId(leader) as MemberId,
       runs: (id) => this.#statuses.has(id),
     });
   }
 
   async refresh(): Promise<void> {
-    const statuses = await Promise.all(this.#first.members.map((member) => this.#statusOf(member)));
+    const statuses = await Promise.all(this.list.map((member) => this.#statusOf(member)));
     const answered = statuses.filter((status) => status !== null);
     this.#statuses = new Map(answered.map((status) => [uint64ToId(status.header!.memberId), status]));
   }

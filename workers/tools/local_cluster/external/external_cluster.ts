@@ -32,7 +32,7 @@ export class ExternalCluster implements Cluster {
   list: readonly MemberInfo[] = [];
   /** The client URLs of members that are known to be frozen. They keep their faults, and cannot report them. */
   pausedUrls: readonly string[] = [];
-  #clientUrls: readonly string[];
+  readonly #clientUrls: readonly string[];
   #reports: readonly ListenerReport[] = [];
   #pausedReports: readonly ListenerReport[] = [];
   #changeCount = 0;
@@ -60,17 +60,17 @@ export class ExternalCluster implements Cluster {
   /** @throws ClusterError if there are only members that refuse faults. */
   async refresh(): Promise<void> {
     const changeCount = this.#changeCount;
-    const found = await findListeners(this.#clientUrls, this.pausedUrls).catch((error) => {
-      this.#reports = [];
-      throw error;
-    });
+    const found = await findListeners(this.#clientUrls, { known: this.list, skippedUrls: this.pausedUrls })
+      .catch((error) => {
+        this.#reports = [];
+        throw error;
+      });
     // Answers from before a change would show it undone.
     if (changeCount !== this.#changeCount) return;
     this.#pausedReports = [...this.#pausedReports, ...this.#reports]
       .filter(({ id, url }) => shareUrl([url], this.pausedUrls) && !found.some((one) => one.id === id));
     this.#reports = found;
     this.list = found.toSorted((a, b) => b.term - a.term)[0]?.members ?? this.list;
-    this.#clientUrls = [...new Set([...this.#clientUrls, ...found.map(({ url }) => url)])];
   }
 
   /** A member counts as running if it answers here, or is connected to one that does. */

@@ -15,6 +15,7 @@ import {
   OBJECTION_HEADER,
   objectionNamed,
 } from "#core/etcd/link_faults.ts";
+import type { MemberInfo } from "#core/member/io.ts";
 import { recordedFaultPort } from "#workers/deno/disk/fault_port_file.ts";
 import { readBody } from "#workers/deno/net/read_body.ts";
 import { requestPeer } from "#workers/deno/peer/peer_target.ts";
@@ -40,12 +41,16 @@ export interface ListenerReport extends FaultReport, Listener {}
 
 /**
  * The members of one cluster that answer on this machine: those at these URLs, and the peers that they list.
+ * @param known were listed earlier. A member of another cluster may have taken one of their ports since.
  * @param skippedUrls are known not to answer.
  * @throws ClusterError if there are only members that refuse.
  */
 export async function findListeners(
   clientUrls: readonly string[],
-  skippedUrls: readonly string[] = [],
+  { known = [], skippedUrls = [] }: {
+    readonly known?: readonly MemberInfo[];
+    readonly skippedUrls?: readonly string[];
+  } = {},
 ): Promise<ListenerReport[]> {
   const asked = new Set<string>(), objections: ClusterError[] = [];
   const recorded = recordedListeners();
@@ -63,13 +68,16 @@ export async function findListeners(
     const answers = [...fresh].map((url) => find(url).catch((error) => void objections.push(error)));
     return (await Promise.all(answers)).flatMap((member) => member ?? []);
   };
-  const named = await askAll(clientUrls);
+  const named = await askAll([...clientUrls, ...known.flatMap((member) => member.clientUrls)]);
+  const isKnown = ({ id }: ListenerReport) => known.some((member) => member.id === id);
   // Another machine's port may belong to an unrelated member on this one.
   const isMeant = ({ url, members }: ListenerReport) =>
     clientUrls.some((one) => isLoopback(hostIn(one)) && onLoopback(one) === url) ||
     members.some((member) => shareUrl(member.clientUrls, clientUrls));
   // A member that was started alone by mistake has the first member's IDs, but lists no other member.
-  const [reference] = named.filter(isMeant).sort((a, b) => b.members.length - a.members.length);
+  const [reference] = named.filter(named.some(isKnown) ? isKnown : isMeant).sort((a, b) =>
+    b.members.length - a.members.length
+  );
   if (reference === undefined && objections.length > 0) throw objections[0];
   if (reference === undefined) return [];
   const all = [...named, ...await askAll(reference.members.flatMap(({ clientUrls }) => clientUrls))];
