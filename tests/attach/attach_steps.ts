@@ -94,6 +94,18 @@ export async function untilWhole(page: Page, count: number): Promise<void> {
   await page.locator("[data-member]").nth(count).waitFor({ state: "detached" });
 }
 
+/** Through the Keys panel, which every live view has. */
+export async function putKey(page: Page, key: string): Promise<void> {
+  await page.getByRole("tab", { name: "Keys and members" }).click();
+  const pane = page.locator("#attach-pane");
+  await pane.getByRole("button", { name: "Keys", exact: true }).click();
+  await pane.getByLabel("Key", { exact: true }).fill(key);
+  await pane.getByLabel("Value", { exact: true }).fill("v");
+  await pane.getByRole("button", { name: /^put/i }).click();
+  await page.getByRole("tab", { name: "What happened" }).click();
+  await page.getByRole("region", { name: "What happened" }).getByText(`You wrote ${key}=v`).waitFor();
+}
+
 export const leaderNode = (page: Page) => page.locator("[data-member][data-role=leader]");
 /** A text escaped for the quotes of a selector. */
 export const quoted = (text: string) => text.replaceAll("\\", "\\\\");

@@ -131,7 +131,7 @@ pageTest("without a leader, no member is out of touch with the leader", "blank",
   members.stopped.add(1).add(2);
   members.leader = 0;
 
-  await page.getByText("1 responding: too few").waitFor();
+  await page.getByText("1 of 3; it takes 2.").waitFor();
 });
 
 pageTest("the requests of the Keys panel are chapters", "blank", async ({ page, url }) => {
@@ -338,3 +338,29 @@ pageTest(
     await accountOf(page).getByText(/^Elections failed for about/).waitFor();
   },
 );
+
+pageTest("a leader's removal is told before the election that it causes", "blank", async ({ page, url }) => {
+  const members = await attach(page, url);
+  const removal = { ...cell(10, 2, "−1", "disk"), details: { kind: "remove", member: "0000000000000001" } };
+  report(members, [1, 2, 3], [cell(9, 2, "k=v"), removal]);
+
+  members.stopped.add(1);
+  await members.polled();
+  Object.assign(members, { leader: 2, term: 3, listed: [2, 3] });
+  for (const number of [2, 3]) members.beat(number);
+
+  await accountOf(page).getByText(/n2 was elected/).waitFor();
+  const told = await accountOf(page).innerText();
+  assert.match(told, /n1 was removed[^]*n2 was elected/);
+  assert.doesNotMatch(told, /stopped responding/);
+});
+
+pageTest("a follower that exits on its removal is not told as silent", "blank", async ({ page, url }) => {
+  const members = await attach(page, url);
+
+  members.stopped.add(3);
+  members.listed = [1, 2];
+
+  await accountOf(page).getByText("n3 was removed").waitFor();
+  assert.doesNotMatch(await accountOf(page).innerText(), /stopped responding/);
+});

@@ -38,16 +38,25 @@ export class MockMembers {
   readonly answers = new Map<string, object | (() => Response)>();
   /** Handles puts instead of the default immediate success. */
   onPut: (() => Promise<Response>) | null = null;
+  /** The refusal of every request without a token, as in etcd 3.5. */
+  needsLogin: object | null = null;
+  /** Listed, whoever answers at their ports. */
+  moreListed: readonly object[] = [];
   #pollCount = 0;
   readonly #page: DomPage;
   readonly #traces = new Map<number, ReadableStreamDefaultController<Uint8Array>>();
 
   constructor(page: Page) {
     this.#page = page as unknown as DomPage;
-    this.#page.tab.onFetch = (address) => {
+    this.#page.tab.onFetch = (address, init) => {
       const { port, pathname } = new URL(address);
       this.requests.push(`${port} ${pathname}`);
       if (pathname === "/v3/kv/put" && this.onPut) return this.onPut();
+      const isOpen = !pathname.startsWith("/v3/") || pathname.includes("/auth/") ||
+        init?.headers?.authorization;
+      if (this.needsLogin && !isOpen && !this.stopped.has(+port)) {
+        return Promise.resolve(Response.json(this.needsLogin, { status: 400 }));
+      }
       return this.stopped.has(+port)
         ? Promise.reject(new TypeError("Failed to fetch"))
         : Promise.resolve(this.#answer(+port, pathname));
@@ -109,6 +118,10 @@ export class MockMembers {
         this.beat(number);
         return new Response(body);
       }
+      case "/debug/vars":
+        return Response.json({ "raft.status": { id: this.#idAt(number).toString(16) } });
+      case "/v3/auth/authenticate":
+        return Response.json({ header, token: "token", ...answer });
       case "/v3/watch":
         return new Response(new ReadableStream());
       case "/v3/maintenance/status":
@@ -128,7 +141,7 @@ export class MockMembers {
           ...!this.unstarted.has(port) &&
             { name: `n${this.#idAt(port)}`, clientURLs: [`http://127.0.0.1:${port}`] },
         }));
-        return Response.json({ header, members });
+        return Response.json({ header, members: [...members, ...this.moreListed] });
       }
       default:
         return Response.json({ header, ...answer });

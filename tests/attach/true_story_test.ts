@@ -122,7 +122,7 @@ pageTest(
 
     command.status = null;
 
-    await page.getByText("cluster view has stopped").waitFor();
+    await page.getByText("the page can now only watch").waitFor();
     await page.locator("[data-heal-command]").getByText("cluster run heal").waitFor();
     await page.locator("[data-fault]").getByText("n1 is isolated.").waitFor();
     await page.locator(".stage .wall").first().waitFor({ state: "attached" });
@@ -273,4 +273,28 @@ pageWalk("a write without a login says so, until the visitor logs in", 1, async 
   await page.getByRole("button", { name: "Log in" }).click();
   await untilWhole(page, 3);
   await expect(page.getByText(/log in first/i)).toHaveCount(0);
+});
+
+pageTest("a request's result leaves the stage when a member stops", "blank", async ({ page, url }) => {
+  const { members } = await attachThrough(page, url, "view"), result = page.getByText("✓ committed");
+  await page.getByRole("button", { name: "Write x=1" }).click();
+  await accountOf(page).getByText("You wrote x=1").waitFor();
+  await members.polled();
+  assert.equal(await result.count(), 1);
+
+  members.stopped.add(3);
+
+  await accountOf(page).getByText("n3 stopped responding.").waitFor();
+  await result.waitFor({ state: "detached" });
+});
+
+pageWalk("a rate on a link says what it counts", 1, async ({ page, url }) => {
+  const members = await attach(page, url);
+
+  for (let count = 0; count < 5; count++) {
+    members.beat(1, [], [{ kind: "heartbeat", from: "1", to: "2", count: 10 }]);
+    await members.polled();
+  }
+
+  await page.locator("[data-rate=heartbeat]").getByText(/\d heartbeats\/s/).waitFor();
 });

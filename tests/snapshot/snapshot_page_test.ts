@@ -26,6 +26,8 @@ pageTest(
     for (const figure of ["157", "3.4.0", "infra1", "8211f1d0f64f3269", "00000000000000aa", "600 s, 1 key"]) {
       assert.ok(summary.includes(figure), `${figure} in ${summary}`);
     }
+    assert.match(summary, /\d kB/);
+    assert.doesNotMatch(await page.locator("main").innerText(), /skip-hash-check/);
     await page.waitForSelector("[data-found='152']");
     await expect(page.locator("tbody tr")).toHaveCount(100);
     await page.getByRole("button", { name: snapshotEn.more(52) }).click();
@@ -107,6 +109,7 @@ pageTest(
     await page.getByRole("alert").filter({ hasText: "SHA-256" }).waitFor();
     await page.getByRole("button", { name: snapshotZh.readAnyway }).click();
     await page.waitForSelector("[data-hash-verdict=missing]");
+    await page.getByText(/restore db \\\s+--skip-hash-check/).first().waitFor();
   },
 );
 

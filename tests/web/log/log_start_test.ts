@@ -68,6 +68,6 @@ Deno.test("a long command keeps the part that tells it from its neighbours", () 
   assert.deepEqual(shorten("x=1299", "x=1300"), ["…1299", "…1300"]);
   assert.deepEqual(shorten("user/17=on", "user/18=on"), ["…r/17", "…r/18"]);
   assert.deepEqual(shorten("colour=red", "shape=round"), ["colo…", "shap…"]);
-  assert.deepEqual(shorten("城市=北京", "城市=上海"), ["…=北", "…=上"]);
+  assert.deepEqual(shorten("城市=北京", "城市=上海"), ["…=北…", "…=上…"]);
   assert.deepEqual(shorten("+infra4"), ["+in…4"]);
 });

@@ -136,11 +136,11 @@ export class Attachment {
   /** Client URLs that members advertise, and that are not polled. */
   readonly offers: readonly Endpoint[] = $derived.by(() => {
     // The runner names its own members. Only it knows where real etcd answers the page.
-    const others = this.control?.runner
-      ? this.nodes.filter(({ name }) =>
-        !this.control!.runner!.members.some((one) => one.name === name && !one.isExternal)
-      )
-      : this.nodes;
+    const runner = this.control?.runner;
+    const others = this.nodes.filter(({ name }) =>
+      !runner || runner.unmanaged.includes(name) ||
+      runner.members.some((one) => one.name === name && one.isExternal)
+    );
     const offered = new Set(others.flatMap(({ offered }) => offered ?? []));
     return [...offered].filter((endpoint) => !this.#isPolled(endpoint));
   });
@@ -406,7 +406,7 @@ export class Attachment {
       delays: this.faultStatus?.delays,
       lastCut: this.#lastCut(),
       polledAtMs: Math.min(...polled.map(({ polledAtMs }) => polledAtMs)),
-      listedAtMs: this.#listedAtMs,
+      listedAtMs: this.#answering.length > 0 ? this.#listedAtMs : Infinity,
       leaving: this.#tracedLogs.flatMap(({ log }) =>
         log.flatMap(({ details }) => details?.kind === "remove" ? shortId(details.member) : [])
       ),
@@ -416,6 +416,7 @@ export class Attachment {
       timesOf: (id) => this.#watchOf(id)?.times,
     }, Date.now());
     this.events = this.#sequencer.entries;
+    if (this.#sequencer.awaitsList) this.#wakeMembers.abort();
   }
 
   #watchOf(id: HexId): EndpointWatch | undefined {
@@ -480,8 +481,7 @@ export class Attachment {
       const askedAtMs = Date.now();
       const asked = await this.#mostUpToDate()?.gateway.ask("/v3/cluster/member/list", {});
       if (signal.aborted) return;
-      const isAnswerAwaited = asked?.kind === "silent" || (asked === undefined && this.#answering.length > 0);
-      if (!isAnswerAwaited) this.#listedAtMs = askedAtMs;
+      if (asked !== undefined && asked.kind !== "silent") this.#listedAtMs = askedAtMs;
       if (asked?.kind === "ok") this.#updateMembers(readMembers(asked.value));
       // An open watch survives `auth enable`, but the runner's membership changes need the login.
       if (this.control?.runner && this.#login === null) {

@@ -29,6 +29,8 @@ export class EventSequencer {
   readonly #clock = new LeaderlessClock();
   /** When the first of the waiting effects was seen; null if none waits. */
   #effectAtMs: number | null = null;
+  /** When a silence was seen that still waits for the member list. */
+  #heldAtMs: number | null = null;
   #waiting: Timed[] = [];
   #failedTerms: ObservedEvent | null = null;
 
@@ -63,7 +65,16 @@ export class EventSequencer {
     const failedTerms = this.#clock.take(evidence, nowMs);
     if (failedTerms !== null) this.#failedTerms = failedTerms;
     this.#hold.take(evidence, nowMs);
-    if (this.awaitsList && this.entries.length > 0) return;
+    if (this.awaitsList && this.entries.length > 0) {
+      if (!this.isWaiting) this.#heldAtMs ??= nowMs;
+      return;
+    }
+    // A silence that was seen before any effect does not wait with the effects.
+    const isHandedOver = this.#waiting.some(({ what }) => what.kind === "handedOver");
+    if (this.#heldAtMs !== null && !isHandedOver) {
+      this.#observer.takeMembers(evidence, this.#heldAtMs, evidence.lastHeardMs);
+    }
+    this.#heldAtMs = null;
     const effectAtMs = this.#effectAtMs ?? nowMs;
     const silentVoters = this.#silentParticipants(evidence);
     const isComplete = evidence.polledAtMs > effectAtMs && !evidence.awaitsVotes &&

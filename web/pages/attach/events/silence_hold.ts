@@ -6,7 +6,7 @@ import type { HexId } from "../connection/responses.ts";
 
 export interface ListEvidence {
   readonly nodes: readonly AttachedNode[];
-  /** When the page last asked for the member list, and got it or had no member to ask. */
+  /** When the page made its last request for the member list that was answered. */
   readonly listedAtMs?: number;
   /** The members whose removal is in a traced log. */
   readonly leaving?: readonly HexId[];

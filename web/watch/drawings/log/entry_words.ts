@@ -70,7 +70,8 @@ export function shortCommand(command: string, neighbours: readonly string[], uni
   while (/\d/.test(characters[end] ?? "") && end - sharedCount < unitsMax - 1) end += 1;
   if (end < [...beginning].length) return beginning;
   const kept = characters.slice(1, end);
-  const ending = () => `…${kept.join("")}${end < characters.length ? "…" : ""}`;
+  const cutsValue = end < characters.length && kept.includes("=");
+  const ending = () => `…${kept.join("")}${cutsValue ? "…" : ""}`;
   while (kept.length > 1 && fitLabel(ending(), unitsMax) !== ending()) kept.shift();
   return ending();
 }
