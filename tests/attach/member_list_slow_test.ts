@@ -24,7 +24,6 @@ async function nextRequests(members: MockMembers): Promise<readonly string[]> {
 
 const drawn = (page: Page) =>
   page.locator("[data-member]").evaluateAll((nodes) => nodes.map((node) => node.dataset.member));
-const quorumOf = (page: Page) => page.locator("header").getByText(/Quorum is \d of \d/).first().textContent();
 
 for (const [origin, typedCount] of [["learned", 1], ["typed", 3]] as const) {
   pageTest(
@@ -96,7 +95,7 @@ pageTest("the list is kept while only a member that is behind answers", "blank",
   members.stopped.add(2).add(3);
   await nextRequests(members);
   assert.deepEqual(await drawn(page), ["n1", "n2", "n3"]);
-  assert.match(await quorumOf(page), /2 of 3/);
+  await page.locator("header").getByText("1 of 3; it takes 2.").waitFor();
 
   // Once it has applied more than the others were known to have, its list is the newer one.
   members.applied.set(1, 10);

@@ -45,7 +45,7 @@ await privateCases(import.meta, {
 
     assert.deepEqual(members.map(({ running }) => running), [true, true, false]);
     assert.match(leader, /infra[12]/);
-    assert.match(await run(bench, "wait"), /^The leader is infra[12]/);
+    assert.match(await run(bench, "wait"), /The leader is infra[12]/);
     assert.match(await run(bench, "isolate infra1"), /take only status.*cluster start/);
   },
 

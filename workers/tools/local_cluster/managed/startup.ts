@@ -50,8 +50,10 @@ export async function startProcesses(
       if (isOver()) return null;
       const { foreign, silent: [silent] } = await findForeign(cluster);
       if (!silent && foreign.length > 0) throw new ClusterError(await describeForeign(foreign, cluster));
-      const shortage = voterShortage(statusOf());
-      if (problem !== null) return shortage === null ? problem : RUN.withFaults(problem, shortage);
+      if (problem !== null) {
+        const shortage = voterShortage(statusOf());
+        return shortage === null ? problem : RUN.withFaults(problem, shortage);
+      }
       return silent ? `${silent.name} has not sent its member list` : await whyNotAllPublished(cluster.awake);
     }, waitOptions);
   const joiners = cluster.members.filter(({ process, isFounder, dataDir }) =>
