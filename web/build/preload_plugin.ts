@@ -15,7 +15,7 @@ export function preloadWatch(): Plugin {
       const holdsWatch = ({ moduleIds }: Rolldown.OutputChunk) =>
         WATCH_MODULE_IDS.some((id) => moduleIds.includes(id));
       const shared = filesOf(chunks.filter(({ isEntry }) => isEntry), bundle);
-      const files = [...filesOf(chunks.filter(holdsWatch), bundle).difference(shared)];
+      const files = [...filesOf(chunks.filter(holdsWatch), bundle)].filter((file) => !shared.has(file));
       const worker = Object.keys(bundle).find((name) => name.startsWith("assets/member_worker-"));
       const source = `(${preload})(...${JSON.stringify([files, worker ?? null])});\n`;
       fileName = this.getFileName(this.emitFile({ type: "asset", name: "preload.js", source }));

@@ -28,12 +28,13 @@ export const WATCH_MODULE_IDS: readonly string[] = Object.values(WATCH).flat().m
 
 export function watchChunks(): Rolldown.CodeSplittingGroup[] {
   return Object.entries(CHUNKS).map(([chunkName, paths]) => {
-    let members: ReadonlySet<string> | undefined;
+    let own: ReadonlySet<string> | undefined, watch: ReadonlySet<string> | undefined;
     return {
       includeDependenciesRecursively: false,
       name: (id, graph) => {
-        members ??= importedBy(paths.map(idOf), graph).intersection(importedBy(WATCH_MODULE_IDS, graph));
-        return members.has(id) && !D3.test(id) ? chunkName : null;
+        own ??= importedBy(paths.map(idOf), graph);
+        watch ??= importedBy(WATCH_MODULE_IDS, graph);
+        return own.has(id) && watch.has(id) && !D3.test(id) ? chunkName : null;
       },
     };
   });
