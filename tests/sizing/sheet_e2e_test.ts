@@ -26,7 +26,7 @@ browserTest(
   "blank",
   async ({ page, url }) => {
     for (const lang of ["en", "zh"]) {
-      for (const address of [STRETCHED, LONGEST, "#/lab"]) {
+      for (const address of [STRETCHED, LONGEST, `${LONGEST}&workload=patroni&retention=3d`, "#/lab"]) {
         await open(page, `${url}?lang=${lang}${address}`, { folds: ["fit"] });
         for (const format of ["A4", "Letter"]) {
           const pdf = await page.pdf({ format, margin: MARGIN });
