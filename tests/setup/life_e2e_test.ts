@@ -100,7 +100,7 @@ async function metricsExist(site: TestDeployment): Promise<void> {
 async function nearSuccessor({ machines: [far, near, other] }: TestDeployment): Promise<void> {
   const statusOf = async (machine: Machine) =>
     (await succeeded(machine.run(`ENDPOINTS=${machine.clientUrl} etcd-ctl endpoint status`))).split(", ");
-  await succeeded(far.ctl(`move-leader ${(await statusOf(near))[1]}`));
+  await succeeded(far.run(`etcd-ctl move-leader ${(await statusOf(near))[1]}`));
 
   const output = await succeeded(far.run("etcd-defrag --all", { PAUSE_SECONDS: "0" }));
 
@@ -126,6 +126,7 @@ async function jsonClient(site: TestDeployment): Promise<void> {
   assert.match(await succeeded(post("kv/put", put)), /user name is empty/);
   await succeeded(machine.ctl("auth disable"));
   await succeeded(machine.ctl("user delete root"));
+  await succeeded(machine.ctl("role delete root"));
 }
 
 async function defragmentation({ machines }: TestDeployment): Promise<void> {
