@@ -70,7 +70,7 @@ const isRecording = $derived(
       </div>
     {:else}
       <h2 class="visually-hidden">{page.text.watch.account}</h2>
-      <div class="offers inset vstack gap-4 mt-4 mb-4">
+      <div class="inset vstack gap-4 mt-4 mb-4">
         {#if isRecording}<p class="small-label">{page.text.runs.inRecording}</p>{/if}
         <OpenedRun />
         <OtherRuns />
@@ -108,10 +108,10 @@ const isRecording = $derived(
   grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   margin: 0 calc(-1 * var(--s-8));
 }
-/* On a phone in landscape, they would leave the account a single line. */
+/* On a phone in landscape, the notes above it would leave the account a single line. */
 @media (max-height: 419.9px) {
-  .offers {
-    order: 1;
+  .words :global(.account) {
+    order: -1;
   }
 }
 </style>
