@@ -1,6 +1,7 @@
 // `cluster run` with members that do not accept injected faults.
 
 import assert from "node:assert/strict";
+import { viewOf } from "#workers/tools/local_cluster/commands/view.ts";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
 import { etcdctl } from "../support/etcdctl.ts";
 import { baseMemberFlags, type Bench, LINUX, toolTest } from "../support/tools.ts";
@@ -35,6 +36,13 @@ await privateCases(import.meta, {
     await members[0]!.kill();
     await writes(22379);
     assert.match(await run(bench, "status"), /infra1 +stopped[^]*\nThe leader is infra[23]/);
+
+    // The view finds this cluster too, unless the user has named a member that it does not list.
+    for (const [named, count] of [[[], 3], [["http://localhost:2379"], 3], [["http://localhost:4379"], 0]]) {
+      const view = viewOf(named);
+      await view.beforeStatus();
+      assert.equal(view.status.knownMembers.length, count, named.join());
+    }
   },
 
   async "etcd's members tell their status too"(bench) {

@@ -3,6 +3,7 @@
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
 import { shortId } from "#core/base/ids.ts";
 import type { MemberInfo } from "#core/member/io.ts";
+import { shareUrl } from "#core/etcd/flags/urls.ts";
 import { readClientUrls } from "#core/etcd/join/shorthand.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
 import type { Language } from "#core/base/language.ts";
@@ -57,7 +58,7 @@ export function viewOf(named: readonly string[]): Shown {
   /** The list of the first cluster that has answered. */
   let firstList: readonly MemberInfo[] = [];
   const search = async () => {
-    const found = await findCluster(named.length > 0 ? [named] : searchedEndpoints());
+    const found = await findCluster([named]) ?? await findElsewhere(named);
     firstList = found?.list ?? [];
     if (found instanceof ExternalCluster) cluster = found;
   };
@@ -77,4 +78,11 @@ export function viewOf(named: readonly string[]): Shown {
         if (!(error instanceof ClusterError)) throw error;
       }),
   };
+}
+
+/** A named member may be stopped. Another cluster is meant only if it lists that member. */
+async function findElsewhere(named: readonly string[]): ReturnType<typeof findCluster> {
+  const found = await findCluster(searchedEndpoints());
+  const isMeant = named.length === 0 || found?.list.some(({ clientUrls }) => shareUrl(clientUrls, named));
+  return isMeant ? found : null;
 }
