@@ -357,6 +357,9 @@ pageTest("a leader's removal is told before the election that it causes", "blank
 
 pageTest("a follower that exits on its removal is not told as silent", "blank", async ({ page, url }) => {
   const members = await attach(page, url);
+  // The next poll of its status then comes before the next of the list.
+  members.requests.length = 0;
+  await page.until("a list", () => members.requests.some((request) => request.endsWith("member/list")));
 
   members.stopped.add(3);
   members.listed = [1, 2];
