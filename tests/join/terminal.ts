@@ -92,7 +92,8 @@ export async function threeMembers(
   const second = await new Terminal(bench, join!).serving();
   const third = await new Terminal(bench, join!, thirdFolder).serving();
   await Promise.all([first, second].map((one) => one.says(/infra3 joined/)));
-  await eventually("the first write", async () => await put(2379, "hello") || null);
+  const hello = { key: btoa("hello"), value: btoa("world") };
+  await eventually("the first write", async () => (await call(2379, "put", hello, 2_000)).header ?? null);
   return [first, second, third];
 }
 

@@ -99,7 +99,6 @@ function numberParts(parts): void {
 export function recordLiveView(browser: Browser, url: string): Promise<void> {
   return withBench(async (bench) => {
     await threeMembers(bench, "--name infra1");
-    await new Terminal(bench, "flotilla ctl put hello world").ended;
     const site = () => Promise.resolve({ url, close: () => {} });
     const control = new PageControl(viewOf(["http://localhost:2379"]), site);
     bench.keep({ kill: () => control.close() });
