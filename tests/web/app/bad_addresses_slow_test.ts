@@ -11,6 +11,7 @@ import { TUNING_PARSERS } from "#web/addresses/setup.ts";
 import { POSSIBLE_PARSERS } from "#web/pages/possible/address_form.ts";
 import { SETUP_PARSERS } from "#web/pages/setup/address_form.ts";
 import { addressForm as sizingForm } from "#web/pages/sizing/address_form.ts";
+import { readRunQuery } from "#workers/share/run_link.ts";
 import { ROOT } from "../../support/dom/bundle.ts";
 import { pageWalk } from "../../support/in_process.ts";
 import { IS_LONG_FORM } from "../../support/long_form.ts";
@@ -70,15 +71,11 @@ for (const pageName of PAGE_NAMES) {
 pageWalk("an odd spelling of a value gives the same page, or a message", 1, async ({ page, url }) => {
   const pageAt = async (address: string) => {
     const messages = await messagesAt(page, url + address);
-    // The drawing of sites is downloaded when it is first needed.
-    if (address.includes("run?s=1&sites") && messages.length === 0) {
-      await page.locator("[data-member]").first().waitFor();
-    }
     return { messages: messages.join(), text: await page.locator("main").first().innerText() };
   };
   const misread: string[] = [];
 
-  for (const address of WORKING.filter((one) => one.includes("?") && !isCrashesPlace(parseHash(one)))) {
+  for (const address of WORKING.filter((one) => one.includes("?") && !/^#\/(run|watch)/.test(one))) {
     const clean = await pageAt(address);
     for (const odd of respeltFrom(address).flatMap((all) => IS_LONG_FORM ? all : all.slice(0, 1))) {
       const { messages, text } = await pageAt(odd);
@@ -87,6 +84,19 @@ pageWalk("an odd spelling of a value gives the same page, or a message", 1, asyn
   }
 
   assert.deepEqual(misread, []);
+});
+
+// A stage is drawn over several tasks, so these two compare what the page is given.
+Deno.test("an odd spelling gives the same run, or a mistake", async () => {
+  const read = (address: string) => readRunQuery(parseHash(address).query);
+  for (const address of WORKING.filter((one) => /^#\/run\?[vs]=/.test(one))) {
+    const clean = await read(address);
+    assert.equal(clean.kind, "run");
+    for (const odd of respeltFrom(address).flat()) {
+      const reading = await read(odd);
+      if (reading.kind === "run") assert.deepEqual(reading, clean, odd);
+    }
+  }
 });
 
 Deno.test("an odd spelling gives the same hundred crashes, or a mistake", () => {
