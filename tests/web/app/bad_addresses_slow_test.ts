@@ -69,8 +69,9 @@ for (const pageName of PAGE_NAMES) {
 }
 
 pageWalk("an odd spelling of a value gives the same page, or a message", 1, async ({ page, url }) => {
-  const pageAt = async (address: string) => {
+  const pageAt = async (address: string, virtualMs = 0) => {
     const messages = await messagesAt(page, url + address);
+    if (virtualMs > 0) await page.waitForTimeout(virtualMs);
     return { messages: messages.join(), text: await page.locator("main").first().innerText() };
   };
   const misread: string[] = [];
@@ -79,7 +80,9 @@ pageWalk("an odd spelling of a value gives the same page, or a message", 1, asyn
     const clean = await pageAt(address);
     for (const odd of respeltFrom(address).flatMap((all) => IS_LONG_FORM ? all : all.slice(0, 1))) {
       const { messages, text } = await pageAt(odd);
-      if (messages === clean.messages && text !== clean.text) misread.push(odd);
+      if (messages !== clean.messages || text === clean.text) continue;
+      // One of them may lack a worker's result yet. Waiting for those every time would cost too much.
+      if ((await pageAt(odd, 5_000)).text !== (await pageAt(address, 5_000)).text) misread.push(odd);
     }
   }
 
