@@ -5,7 +5,6 @@ import { exists } from "#workers/deno/disk/files.ts";
 import { ClusterError } from "../text/cluster_error.ts";
 import { describeForeign, findForeign } from "./foreign_data.ts";
 import type { LocalCluster } from "./local_cluster.ts";
-import type { LocalMember } from "../processes/members.ts";
 import { addToMembership } from "./membership_calls.ts";
 import { whyNotAllPublished, whyNotAllServing } from "../client/probes.ts";
 import { waitFor, type WaitOptions } from "../client/waiting.ts";
