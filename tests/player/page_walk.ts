@@ -16,6 +16,8 @@ type WithReader = (read: (reader: Page) => Promise<void>) => Promise<void>;
 
 /** What a browser and a tab in this process do differently. */
 interface Walker {
+  /** Each action is first made and undone once. */
+  readonly undoesEachAction?: boolean;
   readonly withReader: WithReader;
   /** Keeps each worker busy in turn. */
   delayWorkers(busyMs: number): Promise<void>;
@@ -196,12 +198,31 @@ const MOVES: Record<string, (page: Page, prng: Prng, walker: Walker) => Promise<
   },
 };
 
+/** The moves that are one press. */
+const ACTIONS = ["write", "crash", "partition", "add", "resize"];
+
+/** A press that is refused makes no chapter, and leaves nothing to undo. */
+async function tryAndUndo(page: Page, act: () => Promise<unknown>): Promise<void> {
+  const before = await titlesOf(page);
+  await act();
+  if (`${await titlesOf(page)}` === `${before}`) return;
+  await assertNewestIsCurrent(page);
+
+  await page.keyboard.press("u");
+
+  await assertShown(() => titlesOf(page), before);
+  await step(page, "ArrowRight");
+}
+
 export async function walkPage(page: Page, seed: number, walker: Walker): Promise<void> {
   const prng = new Prng(seed), names = Object.keys(MOVES);
   await page.getByRole("button", { name: "Skip the intro" }).click();
   await begin(page);
 
   const move = async (name: string) => {
+    if (walker.undoesEachAction && ACTIONS.includes(name)) {
+      await tryAndUndo(page, () => MOVES[name](page, prng, walker));
+    }
     const before = await chaptersOf(page);
     await MOVES[name](page, prng, walker);
     await assertNewestIsCurrent(page);

@@ -17,6 +17,7 @@ for (let seed = 1; seed <= (IS_LONG_FORM ? 4 : 2); seed++) {
     seed,
     ({ page, asAnotherVisitor }) =>
       walkPage(page, seed, {
+        undoesEachAction: true,
         withReader: asAnotherVisitor,
         delayWorkers: (busyMs) => delayWorkers(page, busyMs),
       }),
