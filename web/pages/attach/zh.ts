@@ -186,7 +186,7 @@ export const attachZh: AttachStrings = {
   duties: adviceZh,
   messageRate: (count, what) => `${what} ${count}/秒`,
   counted: {
-    vote: "拉票",
+    vote: "投票请求",
     preVote: "预投票",
     snapshot: "快照",
     append: "追加",

@@ -184,8 +184,8 @@ function loss({ entry, leader, decider }: Omit<Loss, "member" | "how">, n: Names
 function tieBreak(tie: TieBreak, winner: string, n: Names): string {
   const voter = n.one(tie.voter);
   return tie.kind === "headStart"
-    ? `超时虽然相同，但 ${voter} 的计时器上次重置比 ${winner} 晚了 ${tie.ms} 毫秒。计时器按整 tick 计数，它因此至少落后一个 tick，平局就此打破。`
-    : `${voter} 的计时器同时到期，但它还没通过自己的预投票，${winner} 的投票请求就到了，平局就此打破。`;
+    ? `超时虽然相同，但 ${voter} 的计时器上次重置比 ${winner} 晚了 ${tie.ms} 毫秒。计时器按整 tick 计数，它因此至少落后一个 tick，于是分出了先后。`
+    : `${voter} 的计时器同时到期，但它还没通过自己的预投票，${winner} 的投票请求就到了，于是分出了先后。`;
 }
 
 function election(
