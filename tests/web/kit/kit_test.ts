@@ -18,6 +18,7 @@ const OWN_BREAKPOINTS: Readonly<Record<string, readonly number[]>> = {
   // Between a phone in landscape and a zoomed laptop.
   "pages/timing/CrashesPage.svelte": [420],
   "watch/layout/AppShell.svelte": [420],
+  "watch/layout/WatchColumn.svelte": [420],
   // Where the whole sentence fits into the top bar.
   "watch/parts/headline/QuorumMeter.svelte": [1500],
 };
