@@ -2,16 +2,15 @@
 
 import { course } from "virtual:lessons";
 import { OWN_CLUSTER } from "#core/teaching/lessons/course/lesson.ts";
-import { FIXED_BRIEFS, PUZZLE_SEEDS } from "#core/teaching/sizing/briefs/draw.ts";
-import { type AddressForm, inRange, oneOf, refused } from "#web/addresses/address_form.ts";
+import { type AddressForm, oneOf, refused } from "#web/addresses/address_form.ts";
 import { EXAM_SLUG, examSeed } from "#web/addresses/exam.ts";
 import { lessonNamed } from "#web/addresses/lessons.ts";
 import type { Place } from "#web/addresses/place.ts";
 import { SHEET_SLUG } from "#web/addresses/revise.ts";
 import { YOUR_TURN } from "#web/addresses/your_turn.ts";
+import { BRIEF_PARSERS } from "./your_turn/brief_parameters.ts";
 
 export const LIST_PARSERS = { part: oneOf(["sizing"]) };
-export const BRIEF_PARSERS = { brief: inRange(1, FIXED_BRIEFS.length), seed: inRange(1, PUZZLE_SEEDS.max) };
 
 export function addressForm({ path: [name, step], query }: Place): AddressForm {
   if (name === undefined) return { parameters: LIST_PARSERS };

@@ -6,7 +6,7 @@ import { drawBrief, FIXED_BRIEFS } from "#core/teaching/sizing/briefs/draw.ts";
 import { type Attempt, holds, isAllowed, survives } from "#core/teaching/sizing/briefs/judge.ts";
 import { valuesIn } from "#web/addresses/address_form.ts";
 import { type BriefId, YOUR_TURN } from "#web/addresses/your_turn.ts";
-import { BRIEF_PARSERS } from "../address_form.ts";
+import { BRIEF_PARSERS } from "./brief_parameters.ts";
 import type { Answers, CourseProgress } from "../progress.svelte.ts";
 
 export const FIXED_IDS = FIXED_BRIEFS.map((_, at): BriefId => ["brief", at + 1]);
