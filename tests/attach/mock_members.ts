@@ -40,7 +40,7 @@ export class MockMembers {
   onPut: (() => Promise<Response>) | null = null;
   /** The refusal of every request without a token, as in etcd 3.5. */
   needsLogin: object | null = null;
-  /** Listed, whoever answers at their ports. */
+  /** More entries of the list, which may differ from the members at their ports. */
   moreListed: readonly object[] = [];
   #pollCount = 0;
   readonly #page: DomPage;

@@ -8,7 +8,7 @@ import { ANSWER_ZH } from "#core/teaching/sizing/answers/zh.ts";
 import { advisedTuning } from "#core/teaching/sizing/model/deployment.ts";
 import { askedIn } from "./sizing_link.ts";
 
-/** Null if nothing was changed, or if the form no longer has the advised settings. */
+/** Null if nothing was changed, or if the form differs from the advised settings. */
 export function changedRequestOf(
   { form, origin }: { form: SetupForm; origin: string },
   language: Language,
@@ -18,5 +18,6 @@ export function changedRequestOf(
   const isAdvised = form.retention === retention && form.quotaBytes === quotaBytes &&
     !form.without.includes("quota") &&
     (asked.workload.retention === "kubernetes" || !form.without.includes("compaction"));
-  return isAdvised ? changesOf(asked, language === "zh" ? ANSWER_ZH : ANSWER_EN) : null;
+  const text = language === "zh" ? ANSWER_ZH : ANSWER_EN;
+  return isAdvised ? changesOf(asked, text) : null;
 }

@@ -52,7 +52,7 @@ export const setupEn = {
   far: (names: readonly string[], areEndpoints: boolean) =>
     `By your description in Sizing, far from the others: ${names.join(", ")}. ${
       areEndpoints
-        ? "No script hands the lead to a far member."
+        ? "No script moves the leader to a far member."
         : "The clients’ endpoints leave far members out, and an alert fires when one leads."
     }`,
   addLearner: "How to add a member",
