@@ -52,7 +52,7 @@ browserTest(
       await cluster.locator("[data-role=stopped]").waitFor();
     });
 
-    const silent = await context.browser()!.newContext({ javaScriptEnabled: false });
+    const silent = await page.context().browser()!.newContext({ javaScriptEnabled: false });
     try {
       await withHost(async ({ host }) => {
         const reader = await silent.newPage();

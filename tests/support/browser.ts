@@ -1,5 +1,5 @@
 // Browser tests: a site built as it ships, served under a strict Content-Security-Policy, opened in a real
-// Chromium. One browser for each test file. Each test gets a new context, and leaves a trace if it fails.
+// Chromium. Each test gets a new tab with empty storage (warm_tabs.ts), and leaves a trace if it fails.
 // Use one only for layout, pictures, focus, accessibility, real workers and storage, slow downloads and second
 // tabs. Wording, logic and keys belong in a page test (in_process.ts), which costs a fraction of the time.
 //
@@ -34,6 +34,7 @@ import { isFile } from "./programs.ts";
 import { FRAME_MS, openContext, type PageChanges, STEP_MS_MAX } from "./browser_context.ts";
 import { useWaiting } from "./shown.ts";
 import { keepTrace, startTrace } from "./traces.ts";
+import { EMPTY_PAGE, openWarmTab, type WarmTab } from "./warm_tabs.ts";
 
 /** Longest time of a whole test. Calls of `evaluate` have no time limit of their own. */
 const TEST_MS_MAX = 240_000;
@@ -53,9 +54,9 @@ export type SiteName =
 
 /**
  * "blank" serves the site without opening a URL. Use it when a test does not need the playground's live
- * cluster, which takes a second to start.
+ * cluster, which takes a second to start. Options do the same for another visitor, such as one with a phone.
  */
-export type Opened = SiteName | "blank";
+export type Opened = SiteName | "blank" | BrowserContextOptions;
 
 export interface BrowserTest {
   /**
@@ -63,8 +64,11 @@ export interface BrowserTest {
    * address that they need.
    */
   readonly page: Page;
-  /** Its own storage; `context.newPage()` is a second tab of the same visitor. */
-  readonly context: BrowserContext;
+  /**
+   * `context.newPage()` is a second tab of the same visitor. Later tests get this context too, so a test that
+   * changes a whole context takes one from `newVisitor`.
+   */
+  readonly context: Pick<BrowserContext, "newPage"> & Pick<WarmTab, "newCDPSession">;
   readonly url: string;
   /** The errors of the page so far. A test that causes an error on purpose removes it from this list. */
   readonly complaints: string[];
@@ -169,7 +173,7 @@ export async function visit<T>(site: SiteName, run: (page: Page, url: string) =>
   }
 }
 
-/** A context for what a test's own lacks, such as touch or service workers. The caller closes it. */
+/** A context for what a test's own lacks, such as a second visitor. It costs a new renderer. The caller closes it. */
 export async function newVisitor(
   options: BrowserContextOptions,
   changes: Partial<PageChanges> = {},
@@ -196,14 +200,16 @@ async function runInBrowser(
   opened: Opened,
   run: (test: BrowserTest) => Promise<void>,
 ): Promise<void> {
-  const site = opened === "blank" ? "site" : opened;
+  const site = opened === "harness" || opened === "scripted" ? opened : "site";
   if (!servers.has(site)) servers.set(site, serve(site));
   const { url } = await servers.get(site)!;
   browser ??= launch(SHORT_VISIT_FLAGS);
   // The clock of scripted clusters advances with the frames.
-  await using context = await newVisitor({}, opened === "scripted" ? { frameMs: 0 } : {});
+  const changes = opened === "scripted" ? { frameMs: 0 } : {};
+  const visitor = { ...VISITOR, ...typeof opened === "object" ? opened : {} };
+  await using tab = await openWarmTab(url, visitor, (options) => newVisitor(options, changes));
+  const { page } = tab, context = page.context();
   await startTrace(context, name);
-  const page = await context.newPage();
   const complaints: string[] = [];
   const { promise: tooLong, reject } = Promise.withResolvers<never>();
   const timer = setTimeout(() => reject(new Error(`still not done after ${TEST_MS_MAX} ms`)), TEST_MS_MAX);
@@ -211,7 +217,8 @@ async function runInBrowser(
     listenForComplaints(page, complaints);
     if (opened === "site" || opened === "harness") await page.goto(url);
     if (opened === "site") await page.waitForFunction(() => "help" in Reflect.get(globalThis, "flotilla"));
-    await Promise.race([run({ page, context, url, complaints }), tooLong]);
+    const own = { newPage: () => context.newPage(), newCDPSession: tab.newCDPSession };
+    await Promise.race([run({ page, context: own, url, complaints }), tooLong]);
     if (complaints.length > 0) throw new Error(`the page complained:\n${complaints.splice(0).join("\n")}`);
   } catch (error) {
     if (complaints.length > 0) console.error(`the page complained:\n${complaints.join("\n")}`);
@@ -222,6 +229,8 @@ async function runInBrowser(
   } finally {
     clearTimeout(timer);
   }
+  await context.tracing.stop();
+  await tab.release();
 }
 
 /** The folder of the sites that all files of a test run share; a file that is run alone builds its own. */
@@ -269,6 +278,9 @@ export async function buildSite(site: SiteName, folder?: string): Promise<string
 export function serveFolder(folder: string, under = "/"): StaticServer {
   const server = Deno.serve({ hostname: "127.0.0.1", port: 0, onListen: () => {} }, async (request) => {
     const path = new URL(request.url).pathname;
+    if (path === `/${EMPTY_PAGE}`) {
+      return new Response("", { headers: { "content-type": MEDIA_TYPES["html"]! } });
+    }
     const asked = path.endsWith("/") ? `${path}index.html` : path;
     const file = `/${asked.slice(under.length)}`;
     try {

@@ -4,6 +4,7 @@
 import { mkdirSync } from "node:fs";
 import type { BrowserContext } from "playwright-core";
 import { pathOf } from "#workers/command/project.js";
+import { EMPTY_PAGE } from "./warm_tabs.ts";
 
 const FOLDER = "tests/out/traces";
 const PICTURE_MS_MAX = 10_000;
@@ -21,7 +22,10 @@ export async function keepTrace(context: BrowserContext, title: string): Promise
     mkdirSync(pathOf(FOLDER), { recursive: true });
     await context.tracing.stop({ path: pathOf(`${stem}.zip`) });
     console.error(`the trace is in ${stem}.zip`);
-    for (const [at, page] of context.pages().entries()) {
+    const shown = context.pages().filter((page) =>
+      page.url() !== "about:blank" && !page.url().endsWith(EMPTY_PAGE)
+    );
+    for (const [at, page] of shown.entries()) {
       // The style undoes `disablePainting`.
       const style = "html:root { opacity: 1 !important }";
       await page.screenshot({ path: pathOf(`${stem}-${at + 1}.png`), style, timeout: PICTURE_MS_MAX });

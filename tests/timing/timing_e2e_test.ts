@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
-import { browserTest, listenForComplaints, newVisitor } from "../support/browser.ts";
+import { browserTest } from "../support/browser.ts";
 import { accountOf } from "../support/page_parts.ts";
 import { expect } from "../support/shown.ts";
 import { violationsOf } from "../support/watch_steps.ts";
@@ -83,11 +83,8 @@ const PHONES = [[320, 568, "zh-CN"], [844, 390, "en-US"], [390, 844, "en-US"]] a
 for (const [width, height, locale] of IS_LONG_FORM ? PHONES : PHONES.slice(0, 2)) {
   browserTest(
     `at ${width}×${height}, seven buttons, the panel and its result fit`,
-    "blank",
-    async ({ url, complaints }) => {
-      await using context = await newVisitor({ viewport: { width, height }, hasTouch: true, locale });
-      const page = await context.newPage();
-      listenForComplaints(page, complaints);
+    { viewport: { width, height }, hasTouch: true, locale },
+    async ({ page, url }) => {
       await openPaused(page, `${url}#/run?s=1`);
 
       const boxes = await page.locator(".actions button").evaluateAll((all) =>
@@ -167,11 +164,8 @@ browserTest(
 for (const [width, height] of [[390, 664], [802, 293]] as const) {
   browserTest(
     `at ${width}×${height}, the first change moves no control, and every button can be reached`,
-    "blank",
-    async ({ url, complaints }) => {
-      await using context = await newVisitor({ viewport: { width, height }, hasTouch: true });
-      const page = await context.newPage();
-      listenForComplaints(page, complaints);
+    { viewport: { width, height }, hasTouch: true },
+    async ({ page, url }) => {
       await page.goto(`${url}#/watch/timing`);
       const more = page.getByRole("button", { name: "Lose more messages" });
       await more.scrollIntoViewIfNeeded();

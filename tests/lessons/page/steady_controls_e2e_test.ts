@@ -2,13 +2,14 @@
 // On a phone, no control moves under a finger, and a double tap presses only one.
 
 import assert from "node:assert/strict";
-import { browserTest, newVisitor } from "../../support/browser.ts";
+import { browserTest } from "../../support/browser.ts";
 import { waitForPhase } from "../page_steps.ts";
 import { SCREENS, waitOutDoubleTap } from "../playthrough/reader.ts";
 
-browserTest("a double tap on Next step leaves the next question open", "blank", async ({ url }) => {
-  await using context = await newVisitor({ ...SCREENS.phone, reducedMotion: "reduce" });
-  const page = await context.newPage();
+browserTest("a double tap on Next step leaves the next question open", {
+  ...SCREENS.phone,
+  reducedMotion: "reduce",
+}, async ({ page, context, url }) => {
   const input = await context.newCDPSession(page);
   await page.goto(`${url}#/learn/two-sites`);
   await page.getByRole("button", { name: "Fail site A" }).tap();
@@ -36,9 +37,10 @@ browserTest("a double tap on Next step leaves the next question open", "blank", 
   await waitForPhase(page, "running");
 });
 
-browserTest("votes and growing logs move no button on a small phone", "blank", async ({ url }) => {
-  await using context = await newVisitor({ viewport: { width: 320, height: 640 }, reducedMotion: "reduce" });
-  const page = await context.newPage();
+browserTest("votes and growing logs move no button on a small phone", {
+  viewport: { width: 320, height: 640 },
+  reducedMotion: "reduce",
+}, async ({ page, url }) => {
   await page.goto(`${url}#/learn/commit/keep`);
   const buttons = page.locator("[data-move]");
   const places = () => buttons.evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));

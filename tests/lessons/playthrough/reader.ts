@@ -10,7 +10,7 @@ import { type Lesson, type LessonStep, parseScenario } from "#core/teaching/less
 import { readCourse } from "#lessons/course.ts";
 import { lessonHash } from "#web/addresses/lessons.ts";
 import { DOUBLE_TAP_MS, DOUBLE_TAP_PIXELS } from "#web/kit/second_click.ts";
-import { browserTest, listenForComplaints, newVisitor } from "../../support/browser.ts";
+import { browserTest } from "../../support/browser.ts";
 import { readScreen, type Screen, type Spot } from "./screen.ts";
 import { pictureFaults } from "./final_pictures.ts";
 
@@ -36,11 +36,8 @@ export function testEveryLesson(
   ) {
     browserTest(
       `visible controls complete ${part}: ${screen}, ${language}`,
-      "blank",
-      async ({ url, complaints }) => {
-        await using context = await newVisitor({ ...SCREENS[screen], reducedMotion });
-        const page = await context.newPage();
-        listenForComplaints(page, complaints);
+      { ...SCREENS[screen], reducedMotion },
+      async ({ page, url }) => {
         const faults: string[] = [];
 
         for (const lesson of lessons) {

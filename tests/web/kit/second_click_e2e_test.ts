@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
-import { browserTest, newVisitor } from "../../support/browser.ts";
+import { browserTest } from "../../support/browser.ts";
 import { accountOf } from "../../support/page_parts.ts";
 import { expect } from "../../support/shown.ts";
 import { openRun } from "../../support/watch_steps.ts";
@@ -47,9 +47,7 @@ browserTest(
   },
 );
 
-browserTest("quick taps on Write all count", "blank", async ({ url }) => {
-  await using context = await newVisitor({ hasTouch: true });
-  const page = await context.newPage();
+browserTest("quick taps on Write all count", { hasTouch: true }, async ({ page, url }) => {
   await openRun(page, url);
   const { x, y } = (await page.locator("[data-tool=write]").boundingBox())!;
 

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
-import { browserTest, newVisitor } from "../../support/browser.ts";
+import { browserTest } from "../../support/browser.ts";
 import { headlineOf } from "../../support/page_parts.ts";
 import { expect } from "../../support/shown.ts";
 import { openPlayground, openRun, waitForAllMembers } from "../../support/watch_steps.ts";
@@ -29,36 +29,40 @@ const CLUSTERS = [["n=3", "zh-CN"], ["n=9", "en-US"], ["sites=3+3+3", "zh-CN"]] 
 for (const [turn, [cluster, locale]] of CLUSTERS.entries()) {
   // In the short form, the clusters share the windows out.
   const windows = WINDOWS.filter((_, at) => IS_LONG_FORM || at % CLUSTERS.length === turn);
-  browserTest(`a partition moves and covers nothing: ${cluster}, ${locale}`, "blank", async ({ url }) => {
-    await using context = await newVisitor({ locale, hasTouch: true });
-    const page = await context.newPage();
-    await openCluster(page, `${url}#/run?${cluster}&s=7c1f`);
-    const before = await onScreens(page, windows, () => page.evaluate(placesOfParts));
+  browserTest(
+    `a partition moves and covers nothing: ${cluster}, ${locale}`,
+    { locale, hasTouch: true },
+    async ({ page, url }) => {
+      await openCluster(page, `${url}#/run?${cluster}&s=7c1f`);
+      const before = await onScreens(page, windows, () => page.evaluate(placesOfParts));
 
-    await splitAndVote(page);
+      await splitAndVote(page);
 
-    const placesAndFaults = async () => [...await page.evaluate(placesOfParts), ...await faultsOf(page)];
-    assert.deepEqual(await onScreens(page, windows, placesAndFaults), before);
-    await page.setViewportSize(smallLaptop);
-    await page.keyboard.press("l");
-    await page.locator(".drawer .pane > :not(.wait)").first().waitFor();
-    assert.deepEqual(await onScreens(page, windows, () => faultsOf(page)), [], "with a drawer");
-  });
+      const placesAndFaults = async () => [...await page.evaluate(placesOfParts), ...await faultsOf(page)];
+      assert.deepEqual(await onScreens(page, windows, placesAndFaults), before);
+      await page.setViewportSize(smallLaptop);
+      await page.keyboard.press("l");
+      await page.locator(".drawer .pane > :not(.wait)").first().waitFor();
+      assert.deepEqual(await onScreens(page, windows, () => faultsOf(page)), [], "with a drawer");
+    },
+  );
 }
 
-browserTest("in landscape, a tap on Write writes during a partition", "blank", async ({ url }) => {
-  await using context = await newVisitor({ viewport: landscape, hasTouch: true });
-  const page = await context.newPage();
-  await openCluster(page, `${url}#/run?n=3&s=7c1f`);
-  await page.keyboard.press("i");
-  await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
-  await expect(headlineOf(page)).toContainText("carry on");
-  const { x, y, width, height } = (await page.locator("[data-tool=write]").boundingBox())!;
+browserTest(
+  "in landscape, a tap on Write writes during a partition",
+  { viewport: landscape, hasTouch: true },
+  async ({ page, url }) => {
+    await openCluster(page, `${url}#/run?n=3&s=7c1f`);
+    await page.keyboard.press("i");
+    await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
+    await expect(headlineOf(page)).toContainText("carry on");
+    const { x, y, width, height } = (await page.locator("[data-tool=write]").boundingBox())!;
 
-  await page.touchscreen.tap(x + width / 2, y + height / 2);
+    await page.touchscreen.tap(x + width / 2, y + height / 2);
 
-  await page.getByText(/^You wrote x=1/).waitFor();
-});
+    await page.getByText(/^You wrote x=1/).waitFor();
+  },
+);
 
 browserTest("a headline that is cut opens whole, and one that fits has no button", "blank", async (test) => {
   const { page, url } = test;
@@ -96,19 +100,21 @@ browserTest(
   },
 );
 
-browserTest("a notice, and the runs of a branch, cover no control", "blank", async ({ url }) => {
-  await using context = await newVisitor({ hasTouch: true });
-  const page = await context.newPage();
-  await openRun(page, url);
-  await page.evaluate(() => flotilla.pauseClock());
-  await page.keyboard.press("f");
-  await page.locator("[data-lane]").first().waitFor();
+browserTest(
+  "a notice, and the runs of a branch, cover no control",
+  { hasTouch: true },
+  async ({ page, url }) => {
+    await openRun(page, url);
+    await page.evaluate(() => flotilla.pauseClock());
+    await page.keyboard.press("f");
+    await page.locator("[data-lane]").first().waitFor();
 
-  await page.keyboard.press("b");
+    await page.keyboard.press("b");
 
-  await page.locator("[data-notice]").waitFor();
-  assert.deepEqual(await onScreens(page, WINDOWS, () => faultsOf(page)), []);
-});
+    await page.locator("[data-notice]").waitFor();
+    assert.deepEqual(await onScreens(page, WINDOWS, () => faultsOf(page)), []);
+  },
+);
 
 browserTest("a notice covers no control of the intro", "site", async ({ page }) => {
   await page.setViewportSize(landscape);
