@@ -14,7 +14,7 @@ import { layoutFaults } from "../support/text_boxes.ts";
 browserTest(
   "two embedded clusters stay paused until clicked, and run side by side",
   "harness",
-  async ({ page, context }) => {
+  async ({ page }) => {
     await withHost(async ({ site, host }) => {
       const requests: string[] = [];
       page.on("request", (request) => requests.push(request.url()));
