@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { cpSync } from "node:fs";
 import { Prng } from "#core/base/prng.ts";
 import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 import { toolTest, withBench } from "../../support/tools.ts";
 import { Authority } from "../credentials/certificates.ts";
 import { HandCluster, listOf } from "./hand_cluster.ts";
@@ -57,36 +58,45 @@ function assertNoneAccused({ members }: HandCluster): void {
   );
 }
 
-async function startAndRestartSlowly(cluster: HandCluster): Promise<void> {
-  for (const _ of ["start", "restart"]) {
-    for (const member of cluster.members) await member.stop();
-    const [first, ...rest] = cluster.shuffled(),
-      [second, third] = cluster.members.filter((one) => rest.includes(one));
-    await first!.start();
-    const advice = await first!.says("waiting");
-    assert.equal(
-      advice,
-      `${first!.name} is waiting for a majority: 1 of 3 members is up, and 2 are needed. Start ${
-        second!.name
-      } or ${third!.name}.`,
-    );
-    await cluster.follow(advice);
-    await first!.says("majority");
-    // "healthy" only closes a problem that was reported, and a member that starts promptly is none.
-    await first!.says("notStarted", new RegExp(third!.name));
-    await third!.start();
-    await first!.says("healthy");
-  }
+/** Stops the members that run, and starts one at a time, each when the first has asked for it. */
+async function startSlowly(cluster: HandCluster): Promise<void> {
+  for (const member of cluster.members) await member.stop();
+  const [first, ...rest] = cluster.shuffled(),
+    [second, third] = cluster.members.filter((one) => rest.includes(one));
+  await first!.start();
+  const advice = await first!.says("waiting");
+  assert.equal(
+    advice,
+    `${first!.name} is waiting for a majority: 1 of 3 members is up, and 2 are needed. Start ${
+      second!.name
+    } or ${third!.name}.`,
+  );
+  await cluster.follow(advice);
+  await first!.says("majority");
+  // "healthy" only closes a problem that was reported, and a member that starts promptly is none.
+  await first!.says("notStarted", new RegExp(third!.name));
+  await third!.start();
+  await first!.says("healthy");
+  assertNoneAccused(cluster);
+}
+
+async function restartInTurn(cluster: HandCluster): Promise<void> {
   await cluster.start();
   await cluster.assertWorks();
   assertNoneAccused(cluster);
 }
 
-clusterTest(
-  "healthy starts and restarts wait for a majority, and are accused of nothing",
-  startAndRestartSlowly,
-);
-tlsTest("healthy starts and restarts over TLS are accused of nothing", startAndRestartSlowly);
+// The short form takes turns: a slow first start here, a slow restart with outdated flags below, and a restart in
+// turn over TLS.
+clusterTest("healthy starts wait for a majority, and are accused of nothing", async (cluster) => {
+  await startSlowly(cluster);
+  if (IS_LONG_FORM) { for (const restart of [startSlowly, restartInTurn]) await restart(cluster); }
+});
+
+tlsTest("healthy starts and restarts over TLS are accused of nothing", async (cluster) => {
+  for (let count = IS_LONG_FORM ? 2 : 1; count > 0; count--) await startSlowly(cluster);
+  await restartInTurn(cluster);
+});
 
 clusterTest("another token, which correcting the flag alone does not cure", async (cluster) => {
   const { odd, others } = cluster;
@@ -168,7 +178,8 @@ clusterTest("added but never started; afterwards, outdated flags are no mistake"
   await cluster.follow(advice!);
   await cluster.assertWorks();
   others[1].flags["initial-cluster"] = listOf(cluster.members);
-  await startAndRestartSlowly(cluster);
+  await startSlowly(cluster);
+  if (IS_LONG_FORM) await restartInTurn(cluster);
 });
 
 clusterTest("a removed member, and a wiped one", async (cluster) => {
@@ -249,35 +260,29 @@ tlsTest("plain HTTP at an https URL", async (cluster) => {
   await cluster.follow(await odd.says("listensElsewhere"));
 });
 
-for (
-  const [name, options, reason] of [
-    ["has expired", { days: -1 }, /expired at .* Issue a new one/],
-    [
-      "is for another host",
-      { extensions: "subjectAltName=IP:127.0.0.9" },
-      /subjectAltName includes 127\.0\.0\.1/,
-    ],
-    [
-      "is for servers only",
-      { extensions: "subjectAltName=IP:127.0.0.1\nextendedKeyUsage=serverAuth" },
-      /lacks clientAuth/,
-    ],
-    ["is from another authority", null, /unknown authority, .*CN=other/],
-  ] as const
-) {
-  tlsTest(`a peer certificate that ${name}`, async (cluster, authority) => {
+const BAD_CERTIFICATES = [
+  [{ days: -1 }, /expired at .* Issue a new one/],
+  [{ extensions: "subjectAltName=IP:127.0.0.9" }, /subjectAltName includes 127\.0\.0\.1/],
+  [{ extensions: "subjectAltName=IP:127.0.0.1\nextendedKeyUsage=serverAuth" }, /lacks clientAuth/],
+  [null, /unknown authority, .*CN=other/],
+] as const;
+
+tlsTest(
+  "a peer certificate that has expired, is for another host or for servers only, or is from another authority",
+  async (cluster, authority) => {
     const { odd, others, bench } = cluster;
-    const bad = await (options ? authority : await Authority.create(bench.root, "other")).sign(
-      "bad",
-      options ?? {},
-    );
-    Deno.copyFileSync(bad.cert, odd.flags["peer-cert-file"]!);
-    Deno.copyFileSync(bad.key, odd.flags["peer-key-file"]!);
-    await cluster.start();
-    await odd.process.printed(new RegExp(`"caller":"diagnosis".*${reason.source}`));
-    await others[0].process.printed(reason);
-    // The advice names no restart: members read a renewed certificate by themselves.
-    await authority.sign(odd.name);
-    await odd.says("healthy");
-  });
-}
+    for (const [at, [options, reason]] of BAD_CERTIFICATES.entries()) {
+      const signer = options ? authority : await Authority.create(bench.root, "other");
+      const bad = await signer.sign("bad", options ?? {});
+      await odd.stop();
+      Deno.copyFileSync(bad.cert, odd.flags["peer-cert-file"]!);
+      Deno.copyFileSync(bad.key, odd.flags["peer-key-file"]!);
+      await cluster.start(at === 0 ? cluster.members : [odd]);
+      await odd.process.printed(new RegExp(`"caller":"diagnosis".*${reason.source}`));
+      await others[0].process.printed(reason);
+      // The advice names no restart: members read a renewed certificate by themselves.
+      await authority.sign(odd.name);
+      await odd.says("healthy");
+    }
+  },
+);
