@@ -11,6 +11,7 @@ import { fetchPeerHash } from "#workers/deno/peer/ask_peer.ts";
 import { ExternalCluster } from "#workers/tools/local_cluster/external/external_cluster.ts";
 import { performOnMembers } from "#workers/tools/local_cluster/run/member_request.ts";
 import { eventually, withClient } from "#workers/tools/local_members/member_process.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 import type { Bench } from "../support/tools.ts";
 import { startThrottlingProxy } from "../tcp/peer/throttling_proxy.ts";
 import { assertNoWritesLost, putMany, Writers } from "../tcp/write_load.ts";
@@ -20,6 +21,7 @@ import { put, Terminal } from "./terminal.ts";
 const PLACES = [0, 1, 2];
 const ALL_CLEAR = /one\s+member\s+may\s+fail|problem\s+is\s+over/;
 const VALUE_BYTES = 20_000;
+const ROUND_COUNT = IS_LONG_FORM ? 2 : 1;
 const SEED = Number(Deno.env.get("SEED") ?? 1);
 const clientPortOf = (place: number) => 2379 + 10 * place;
 const endpoints = PLACES.map((place) => `127.0.0.1:${clientPortOf(place)}`);
@@ -37,6 +39,7 @@ function start(bench: Bench, place: number): Terminal {
   const flags = [
     place === 0 ? "--host=127.0.0.1" : `--join=${endpoints.filter((_, at) => at !== place)}`,
     `--name=m${place} --data-dir=${bench.root}/disk${place}/data --snapshot-count=1000`,
+    "--snapshot-catchup-entries=500",
     `--listen-client-urls=http://127.0.0.1:${port} --listen-peer-urls=http://127.0.0.1:${port + 1}`,
     `--initial-advertise-peer-urls=http://127.0.0.1:${port + 2}`,
   ];
@@ -62,15 +65,16 @@ async function statusText(): Promise<string> {
   return (await performOnMembers(cluster, ["status"], {})).map(({ text }) => text).join("\n");
 }
 
-async function restartInTurn(bench: Bench, obstacle: Obstacle): Promise<void> {
+/** @param signal ends the first member. The later ones are killed. */
+async function restartInTurn(bench: Bench, signal: Deno.Signal, obstacle: Obstacle): Promise<void> {
   const prng = new Prng(SEED);
   const members: Terminal[] = [];
   for (const place of PLACES) members.push(await start(bench, place).serving());
-  const writers = new Writers({ endpoints }, 50);
+  const writers = new Writers({ endpoints }, 200);
   writers.start();
   let down = prng.pick(PLACES);
-  await members[down]!.signal("SIGINT");
-  for (let round = 0; round < 2; round++) {
+  await members[down]!.signal(signal);
+  for (let round = 0; round < ROUND_COUNT; round++) {
     const others = PLACES.filter((place) => place !== down);
     const through = endpoints[others[0]!]!;
     await eventually("a leader", async () => await put(clientPortOf(others[0]!), "ready") || null);
@@ -112,7 +116,9 @@ await privateCases(import.meta, {
   async "behind a slow link, a member is catching up until another one may fail"(bench) {
     const line = await startProxies(bench);
 
-    await restartInTurn(bench, { raise: (place) => void (line.receiverPort = clientPortOf(place) + 2) });
+    await restartInTurn(bench, "SIGKILL", {
+      raise: (place) => void (line.receiverPort = clientPortOf(place) + 2),
+    });
   },
 
   async "without room for a snapshot, a member is catching up until it has room"(bench) {
@@ -124,9 +130,9 @@ await privateCases(import.meta, {
       bench.keep({ kill: async () => execFileSync("umount", ["-l", disk]) });
     }
 
-    await restartInTurn(bench, {
+    await restartInTurn(bench, "SIGINT", {
       async raise(place, through) {
-        await putMany(through, 8_000);
+        await putMany(through, 1_600);
         const { bavail, bsize } = statfsSync(disks[place]!);
         Deno.writeFileSync(`${disks[place]}/filler`, new Uint8Array(bavail * bsize - 2 ** 20));
       },

@@ -12,19 +12,17 @@ export const WRITERS = 8;
 /** Clients that put numbered keys through any member that answers, and record the acknowledged ones. */
 export class Writers {
   readonly acknowledged = new Map<string, string>();
+  /** How long each writer waits between writes, to keep the load below the cluster's capacity. */
+  pauseMs: number;
   readonly #endpoints: readonly string[];
-  readonly #pauseMs: number;
   #lastAtMs = 0;
   #longestPauseMs = 0;
   #stopping = false;
   #running: Promise<void>[] = [];
 
-  /**
-   * @param pauseMs how long each writer waits between writes, to keep the load below the cluster's capacity.
-   */
   constructor({ endpoints }: { readonly endpoints: readonly string[] }, pauseMs = 0) {
     this.#endpoints = endpoints;
-    this.#pauseMs = pauseMs;
+    this.pauseMs = pauseMs;
   }
 
   /** The longest time without an acknowledged write. */
@@ -34,6 +32,12 @@ export class Writers {
 
   start(): void {
     this.#running = Array.from({ length: WRITERS }, (_, writer) => this.#write(writer));
+  }
+
+  /** Resolves when this many more writes are acknowledged. */
+  async acknowledge(count: number): Promise<void> {
+    const wanted = this.acknowledged.size + count;
+    await eventually(`${count} more writes`, () => Promise.resolve(this.acknowledged.size >= wanted || null));
   }
 
   async stop(): Promise<void> {
@@ -51,7 +55,7 @@ export class Writers {
         await client.call(KV.method.put, { key: utf8(key), value: utf8(value) }, 500);
         this.acknowledged.set(key, value);
         this.#onWritten();
-        if (this.#pauseMs > 0) await new Promise<void>((resolve) => setTimeout(resolve, this.#pauseMs));
+        if (this.pauseMs > 0) await new Promise<void>((resolve) => setTimeout(resolve, this.pauseMs));
       } catch (error) {
         assert(error instanceof GrpcError);
         // The outcome is unknown, so nothing is recorded. The next member is tried after a pause.

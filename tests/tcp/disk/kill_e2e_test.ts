@@ -11,14 +11,17 @@ import { withCluster } from "../../support/test_cluster.ts";
 import { SHORT_TIMER_FLAGS } from "../../support/tools.ts";
 
 const KILLS = 8;
+/** Only a kill needs writes in flight. At full speed, the writers would take a core while a member starts. */
+const CALM_PAUSE_MS = 100;
 
 Deno.test(`the leader is killed ${KILLS} times under writes and no acknowledged write is lost`, async () => {
   await withCluster(freePorts(3), { extra: SHORT_TIMER_FLAGS }, async (cluster) => {
     const writers = new Writers(cluster);
     writers.start();
     for (let kill = 0; kill < KILLS; kill++) {
+      writers.pauseMs = 0;
+      await writers.acknowledge(10 * WRITERS);
       const victim = await leaderOf(cluster);
-      const acknowledgedBefore = writers.acknowledged.size;
 
       await cluster.processes[victim]!.kill();
 
@@ -27,10 +30,8 @@ Deno.test(`the leader is killed ${KILLS} times under writes and no acknowledged 
         return at === victim ? null : at;
       });
       assert.notEqual(successor, victim);
-      await eventually(
-        "writes go on",
-        () => Promise.resolve(writers.acknowledged.size > acknowledgedBefore || null),
-      );
+      await writers.acknowledge(2 * WRITERS);
+      writers.pauseMs = CALM_PAUSE_MS;
       const back = await cluster.launch(victim).ready();
       assert.match(back.output, /read [1-9]\d* entries from the log/);
     }
@@ -59,10 +60,11 @@ Deno.test("a member whose disk was wiped is refused until it is removed and adde
   await withCluster(freePorts(3), { extra: SHORT_TIMER_FLAGS }, async (cluster) => {
     const writers = new Writers(cluster);
     writers.start();
-    await eventually("some writes", () => Promise.resolve(writers.acknowledged.size > 200 || null));
+    await writers.acknowledge(200);
     const victim = await leaderOf(cluster);
     const spec = cluster.specs[victim]!;
     await cluster.processes[victim]!.kill();
+    writers.pauseMs = CALM_PAUSE_MS;
     Deno.removeSync(spec.dataDir, { recursive: true });
 
     // It starts as if nothing had happened: the others still have its progress.
