@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
-import { runTask } from "#tests/support/task.ts";
+import { runCommand, runTask } from "#tests/support/task.ts";
 import { playShared } from "#workers/tools/run/main.ts";
 import { install, reportSkipped } from "#tests/support/skipped.ts";
 
@@ -13,7 +13,7 @@ const hasPython = await new Deno.Command("python3", { args: ["-c", "match 1:\n c
 if (!hasPython) reportSkipped("grading programs in any language", install("Python 3.10 or later"));
 
 async function check(folder: string, ...args: readonly string[]) {
-  const { code, stdout, stderr } = await runTask(["check", ...args], { cwd: folder });
+  const { code, stdout, stderr } = await runCommand(["check", ...args], { cwd: folder });
   return { code, out: stdout, err: stderr };
 }
 
@@ -119,7 +119,10 @@ Deno.test("--new creates a starter project and prints the command that checks it
   try {
     const names = [...Deno.readDirSync(LANGUAGES)].map(({ name }) => name);
     for (const name of names) {
-      const { code, out, err } = await check(folder, "--new", name, name);
+      // The printed command depends on the launcher.
+      const { code, stdout: out, stderr: err } = await runTask(["check", "--new", name, name], {
+        cwd: folder,
+      });
       const file = /^Write it in (\S+), and check it:$/m.exec(out)?.[1];
 
       assert.equal(code, 0, err);
@@ -147,20 +150,15 @@ Deno.test({
   const folder = await Deno.makeTempDir();
   const correct = await Deno.readTextFile(`${ROOT}extras/graders/tests/check/languages/python/raft.py`);
   const submissions = {
-    // This solution implements elections but not writes.
-    "Ada <L>_11_assignsubmission_file_/lab/raft.py": correct.replace(
+    // The project that looks less likely is the better one. It implements elections but not writes.
+    "Ada <L>_11_assignsubmission_file_/lab/raft.py": "def (",
+    "Ada <L>_11_assignsubmission_file_/lab/old/Raft (1).py": correct.replace(
       /(def command\(.*\n)/,
       "$1        return\n",
     ),
     "柯南_12_assignsubmission_file_/raft.py": "def (",
     "柯南_13_assignsubmission_file_/essay.pdf": "",
     "Bo_14_assignsubmission_file_/raft.zip": "PK, and no more",
-    // The project that looks less likely is the better one.
-    "Cy_15_assignsubmission_file_/raft.py": "def (",
-    "Cy_15_assignsubmission_file_/old/Raft (1).py": correct.replace(
-      /(def command\(.*\n)/,
-      "$1        return\n",
-    ),
   };
   try {
     for (const [path, text] of Object.entries(submissions)) {
@@ -175,11 +173,13 @@ Deno.test({
       "student,points,of,stage 1,stage 2,stage 3,stage 4,id,remark,review,project",
       "Ada <L>,1,4,1,0,0,0,11,Failed",
       "Bo,,4,,,,,14,Unreadable submission,ungraded,",
-      "Cy,1,4,1,0,0,0,15,Failed",
       "柯南,0,4,0,0,0,0,12,Failed to run (seed 0),,Graded: raft.py",
       "柯南,,4,,,,,13,No project found,ungraded,",
     ]);
-    assert.ok(out.includes("Graded: old/Raft (1).py, the best of 2 projects. Others: raft.py (0)"), out);
+    assert.ok(
+      out.includes("Graded: lab/old/Raft (1).py, the best of 2 projects. Others: lab/raft.py (0)"),
+      out,
+    );
     const page = await Deno.readTextFile(`${folder}/grades/Ada-L-11.html`);
     const played = await playShared(/href="(.*?)"/.exec(page)![1]!.replaceAll("&#38;", "&"));
     assert.match(played.lines.join("\n"), /^broken: convergence/m);

@@ -16,7 +16,7 @@ Deno.test("checks every function in a file, and saves a failing run that replays
       `${folder}/anna.js`,
       "function mayVote(votedFor) {\n  return true;\n}\nfunction enough(n) {\n  return n.more.less;\n}\n",
     );
-    const printed = await writeRaft(folder, "check", "anna.js");
+    const printed = await writeRaft(folder, "check", "anna.js", "--seeds", "1");
     const one = await writeRaft(folder, "check", "anna.js", "--exercise", "who-gets-my-vote", "--json");
     const [{ verdict, runFile }] = JSON.parse(one.out);
 
@@ -44,16 +44,18 @@ Deno.test("checks every function in a file, and saves a failing run that replays
 Deno.test("grades each student of a class, from folders, archives and any encoding", async () => {
   const folder = await Deno.makeTempDir();
   const right = "const mayVote = (votedFor, candidate) => votedFor === null || votedFor === candidate;\n";
+  // It fails in the first run, while a right answer is played through all of them.
+  const wrong = "const mayVote = () => true;\n";
   try {
     for (const student of ["anna", "ben", "柯南"]) {
       await Deno.mkdir(`${folder}/in/${student}`, { recursive: true });
     }
-    await Deno.writeTextFile(`${folder}/in/anna/answer.js`, "const mayVote = () => true;\n");
+    await Deno.writeTextFile(`${folder}/in/anna/answer.js`, wrong);
     await Deno.writeTextFile(`${folder}/in/ben/answer.js`, "const mayVote = () => false;\n");
     const utf16 = new Uint16Array([...`\uFEFF${right}`].map((sign) => sign.charCodeAt(0)));
     await Deno.writeFile(`${folder}/in/柯南/answer.js`, new Uint8Array(utf16.buffer));
     const packed = new Response(
-      new Blob([tarOf("dora/answer.js", right)]).stream().pipeThrough(new CompressionStream("gzip")),
+      new Blob([tarOf("dora/answer.js", wrong)]).stream().pipeThrough(new CompressionStream("gzip")),
     );
     await Deno.writeFile(`${folder}/in/late.tar.gz`, await packed.bytes());
 
@@ -73,13 +75,14 @@ Deno.test("grades each student of a class, from folders, archives and any encodi
       "student,points,of,who-gets-my-vote,missing.js,remark,review",
       "anna,0,1,0,,,",
       "ben,0,1,0,,,",
-      "late,1,1,1,,,",
+      "late,0,1,0,,,",
       "柯南,1,1,1,,,",
       "missing,0,1,,0,there is no such file,doubtful",
     ]);
     assert.deepEqual([...Deno.readDirSync(`${folder}/runs`)].map(({ name }) => name).sort(), [
       "anna-answer-who-gets-my-vote.json",
       "ben-answer-who-gets-my-vote.json",
+      "late-answer-who-gets-my-vote.json",
     ]);
   } finally {
     await Deno.remove(folder, { recursive: true });
