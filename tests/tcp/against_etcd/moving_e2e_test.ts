@@ -34,7 +34,7 @@ releaseTests(
         await Promise.all(members.map((member) => member.printed(/ready to serve client requests/)));
         const endpoints = pairs.map(([client]) => `127.0.0.1:${client}`);
         if (ROUND_COUNT > 1) await putMany(endpoints[0]!, 7_000);
-        const writers = new Writers({ endpoints }, 16);
+        const writers = new Writers({ endpoints }, 40);
         writers.start();
 
         await runCommands(bench, BLOCKS.functions + BLOCKS.toFlotilla + BLOCKS.toEtcd, {

@@ -14,22 +14,18 @@ import { SHORT_TIMER_FLAGS } from "../../support/tools.ts";
 
 const ROUNDS = roundsWanted() ?? 3;
 /** So few that a joining member is sent a snapshot, not only entries. */
-const SNAPSHOT_OFTEN = ["--snapshot-count", "500"];
+const SNAPSHOT_OFTEN = ["--snapshot-count=100", "--snapshot-catchup-entries=50"];
 
 Deno.test(`a member is removed and added again ${ROUNDS} times under load and nothing is lost`, async () => {
   await withCluster(freePorts(3), { extra: [...SHORT_TIMER_FLAGS, ...SNAPSHOT_OFTEN] }, async (cluster) => {
-    const writers = new Writers(cluster);
+    const writers = new Writers(cluster, 30);
     writers.start();
     const ids = new Set<bigint>();
     for (let round = 0; round < ROUNDS; round++) {
       // Each in turn, so that the leader is among the removed members.
       const at = round % 3;
-      const acknowledgedBefore = writers.acknowledged.size;
       ids.add(await leave(cluster, at));
-      await eventually(
-        "writes without it",
-        () => Promise.resolve(writers.acknowledged.size > acknowledgedBefore || null),
-      );
+      await writers.acknowledge(WRITERS);
       await rejoin(cluster, at);
     }
     await writers.stop();

@@ -19,10 +19,11 @@ import {
   withClient,
 } from "#workers/tools/local_members/member_process.ts";
 import { withCluster } from "../../support/test_cluster.ts";
+import { putMany } from "../write_load.ts";
 
 const CHUNK_BYTES_MAX = 1024 * 1024;
 /** Entries that a log keeps from before its snapshot. */
-const KEPT_ENTRIES = 5_000;
+const KEPT_ENTRIES = 100;
 const EMPTY_CONF_STATE = { voters: [], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
 
 for (const [what, valueCount] of [["a small", 3], ["a large", 400]] as const) {
@@ -51,7 +52,7 @@ for (const [what, valueCount] of [["a small", 3], ["a large", 400]] as const) {
 }
 
 Deno.test("a member that missed many writes catches up from a snapshot", async () => {
-  const flags = ["--snapshot-count", "40"];
+  const flags = ["--snapshot-count=40", `--snapshot-catchup-entries=${KEPT_ENTRIES}`];
   await withCluster(freePorts(3), { extra: flags }, async (cluster) => {
     const leader = await leaderOf(cluster);
     const lagging = (leader + 1) % 3;
@@ -59,10 +60,7 @@ Deno.test("a member that missed many writes catches up from a snapshot", async (
     const value = new Uint8Array(100_000).fill(7);
     await withClient(cluster.endpoint(leader), async (client) => {
       for (let i = 0; i < 60; i++) await client.call(KV.method.put, { key: utf8(`large/${i}`), value });
-      for (let batch = 0; batch < 3; batch++) {
-        const puts = Array.from({ length: 1_800 }, (_, i) => ({ key: utf8(`small/${batch}/${i}`) }));
-        await Promise.all(puts.map((put) => client.call(KV.method.put, put, 60_000)));
-      }
+      await putMany(cluster.endpoint(leader), 2 * KEPT_ENTRIES);
       await eventually("a snapshot after which the leader has dropped what the member lacks", async () => {
         await client.call(KV.method.put, { key: utf8("again") });
         return newestSnapshot(cluster.specs[leader]!) > KEPT_ENTRIES + 60 ? true : null;
