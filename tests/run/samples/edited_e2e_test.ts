@@ -2,11 +2,12 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 import { withBench } from "../../support/tools.ts";
 
 Deno.test("a run with one edited field is refused or plays to its end, and never breaks an invariant", () =>
   withBench(async ({ root }) => {
-    const script = ["tests/run/samples/play_edited.ts", `${root}/run.json`, "0", "150"];
+    const script = ["tests/run/samples/play_edited.ts", `${root}/run.json`, "0", IS_LONG_FORM ? "150" : "50"];
 
     const { status, stdout, stderr } = spawnSync(
       Deno.execPath(),

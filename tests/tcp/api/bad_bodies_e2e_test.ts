@@ -11,12 +11,14 @@ import { phoneServer } from "#extras/game/tools/phone_server.js";
 import { projectorServer } from "#extras/game/tools/projector_server.js";
 import { Relay } from "#extras/game/tools/relay.js";
 import { GAME_ROUTES } from "#extras/game/tools/routes.js";
+import { denoArguments } from "#workers/command/deno_arguments.js";
 import { siteServer } from "#workers/command/site/site_server.js";
 import { admit, type Route } from "#workers/routes/admit.js";
 import { ROUTES } from "#workers/routes/routes.js";
 import { serveBridge } from "#workers/tools/local_cluster/page/etcd_bridge.ts";
 import { PageControl } from "#workers/tools/local_cluster/page/page_control.ts";
 import { freePorts, type MemberProcess } from "#workers/tools/local_members/member_process.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 import { type Bench, SHORT_TIMER_FLAGS, singleMemberFlags, withBench } from "../../support/tools.ts";
 
 const TABLES = { ...ROUTES, ...GAME_ROUTES };
@@ -97,13 +99,8 @@ const SERVERS: Record<keyof typeof TABLES, (bench: Bench) => Promise<Served>> = 
   discovery: async (bench) => {
     const behind = await member(bench), [port] = freePorts(1)[0]!;
     const flags = [`--addr=127.0.0.1:${port}`, `--etcd=127.0.0.1:${behind.port}`];
-    const process = bench.run(Deno.execPath(), [
-      "run",
-      "-A",
-      "workers/tools/discovery/main.ts",
-      "start",
-      ...flags,
-    ]);
+    const command = ["run", ...denoArguments("discovery", Deno.execPath()), "start", ...flags];
+    const process = bench.run(Deno.execPath(), command);
     await process.printed(/discovery serving/);
     return { port, process };
   },
@@ -163,6 +160,8 @@ for (const [listener, table] of Object.entries(TABLES)) {
   });
 }
 
+let turnCount = 0;
+
 async function tryRoute(
   served: Served,
   table: readonly Route<string>[],
@@ -189,6 +188,8 @@ async function tryRoute(
         "\r\n0\r\n\r\n",
       ],
     ];
+    // Where no body is expected, the short form takes turns between the two framings.
+    if (at === 0 && !IS_LONG_FORM && !["POST", "PUT"].includes(method)) oversized.splice(turnCount++ % 2, 1);
     for (const parts of [...cutOff, ...(at === 0 ? oversized : [])]) {
       await send(served.port, parts, { hangsUp: true, stopsAtAnswer: served.leavesBodies ?? false });
     }
