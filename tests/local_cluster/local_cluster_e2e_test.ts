@@ -14,7 +14,7 @@ import { put, Terminal, writes } from "./terminal.ts";
 
 Deno.test("a cluster with sites reports readiness, accepts faults from a terminal, and cleans up on exit", () =>
   withBench(async (bench) => {
-    const terminal = new Terminal(bench), { run } = terminal;
+    const terminal = new Terminal(bench), { run, ok } = terminal;
     const runner = terminal.start("--sites", "fra=2,ams=1,lon=1L", "--rtt", "fra-ams=4");
     await runner.printed(
       /The cluster is ready[^]*infra4 .* site lon {2}learner[^]*Write to it: .*\nBreak it: .* isolate fra[^]*Watch it: +http/,
@@ -35,33 +35,33 @@ Deno.test("a cluster with sites reports readiness, accepts faults from a termina
     );
     await writes(fra);
     assert.ok((await put(ams)).error, "the minority takes no write");
-    await run("heal");
+    await ok("heal");
     await writes(ams);
 
-    await run("delay", "infra3", "fra", "200ms");
-    await run("fail", "etcd2");
+    await ok("delay", "infra3", "fra", "200ms");
+    await ok("fail", "etcd2");
     await writes(fra);
     const sentAtMs = performance.now();
     await put(fra);
     assert.ok(performance.now() - sentAtMs >= 400, "the only quorum left is a round trip away");
-    assert.match((await run("recover", "fra")).output, /^infra2 {2}fra {2}running/m);
+    assert.match(await ok("recover", "fra"), /^infra2 {2}fra {2}running/m);
     assert.match(
       (await run("cut", "fra", "paris")).output,
       /no site or member "paris"; there are fra, ams, lon, infra1/,
     );
 
-    assert.match((await run("pause", "ams")).output, /^infra3 {2}ams {2}paused/m);
-    await run("wait");
+    assert.match(await ok("pause", "ams"), /^infra3 {2}ams {2}paused/m);
+    await ok("wait");
     assert.match(
       (await run("status")).output,
       /^\*etcd[12] +http\S+ +infra[12] {2}fra {2}running, leader, \+200 ms to infra3$/m,
     );
-    await run("stop", "lon");
-    assert.match((await run("status")).output, /^ etcd4 .* stopped, learner$/m);
+    await ok("stop", "lon");
+    assert.match(await ok("status"), /^ etcd4 .* stopped, learner$/m);
 
     // It has no terminal, as under nohup.
     Deno.kill(runner.pid, "SIGHUP");
-    assert.match((await run("status")).output, /running, leader/);
+    assert.match(await ok("status"), /running, leader/);
 
     const { code, output } = await runner.kill("SIGTERM");
     assert.equal(code, 0);

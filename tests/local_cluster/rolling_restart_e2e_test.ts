@@ -7,23 +7,23 @@ import { Terminal, writes } from "./terminal.ts";
 
 Deno.test("restart lets a member catch up before it stops the next, and works without a quorum", () =>
   withBench(async (bench) => {
-    const terminal = new Terminal(bench), { run } = terminal;
+    const terminal = new Terminal(bench), { run, ok } = terminal;
     await terminal.start("--members", "3").printed(/The cluster is ready/);
-    const members = async () => JSON.parse((await run("status", "--json")).output).members;
+    const members = async () => (await terminal.status()).members;
     const [first, second] = (await members()).map(({ clientUrl }) => clientUrl);
     const appliedAt = async (url: string) => (await askMember(url, "/debug/vars"))["raft.status"]?.applied;
-    await run("stop", "infra1");
+    await ok("stop", "infra1");
     await writes(second);
     const missed = await appliedAt(second);
-    await run("delay", "infra1", "infra2", "300ms");
-    await run("delay", "infra1", "infra3", "300ms");
+    await ok("delay", "infra1", "infra2", "300ms");
+    await ok("delay", "infra1", "infra3", "300ms");
 
     assert.equal((await run("restart", "infra1", "infra2")).code, 0);
 
     assert.ok(await appliedAt(first) >= missed);
 
-    await run("isolate", "infra1");
-    await run("fail", "infra3");
+    await ok("isolate", "infra1");
+    await ok("fail", "infra3");
     const { code, output } = await run("restart", "infra1", "infra2");
 
     assert.equal(code, 0);

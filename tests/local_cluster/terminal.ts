@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import type { LocalStatus } from "#core/cluster/local_status.ts";
 import { callMember } from "#workers/tools/local_cluster/client/member_calls.ts";
-import { eventually, MemberProcess } from "#workers/tools/local_members/member_process.ts";
+import { askRunner } from "#workers/tools/local_cluster/run/control_port.ts";
+import { eventually, type MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { freePortRange, isFree } from "#workers/tools/local_members/ports.ts";
-import denoJson from "../../deno.json" with { type: "json" };
-import type { Bench } from "../support/tools.ts";
+import { type Bench, runClusterWith } from "../support/tools.ts";
 
 /** For nine members and the control port. */
 const PORT_COUNT = 28;
@@ -44,7 +44,7 @@ export class Terminal {
 
   constructor(bench: Bench, env: Record<string, string> = {}) {
     this.#bench = bench;
-    this.#env = { ...env, INIT_CWD: bench.root, GOREMAN_RPC_PORT: String(this.controlPort) };
+    this.#env = { ...env, GOREMAN_RPC_PORT: String(this.controlPort) };
   }
 
   /** The client URL of infraN. */
@@ -53,10 +53,7 @@ export class Terminal {
   }
 
   cluster(...words: string[]): MemberProcess {
-    const task = denoJson.tasks.cluster.command.split(" ").slice(1);
-    const process = new MemberProcess(Deno.execPath(), [...task, ...words], this.#env);
-    this.#bench.keep({ kill: () => process.kill("SIGTERM") });
-    return process;
+    return runClusterWith(this.#bench, words, this.#env);
   }
 
   start(...flags: string[]): MemberProcess {
@@ -72,16 +69,25 @@ export class Terminal {
   readonly run = (...words: string[]) => this.cluster("run", ...words).ended;
 
   /** The output of a command that must succeed. */
-  async ok(...words: string[]): Promise<string> {
-    const { code, output } = await this.run(...words);
+  readonly ok = async (...words: string[]): Promise<string> => {
+    const { code, output } = await this.#ask(words);
     assert.equal(code, 0, output);
     return output;
-  }
+  };
 
   async refuses(words: string[], reason: RegExp): Promise<void> {
-    const { code, output } = await this.run(...words);
+    const { code, output } = await this.#ask(words);
     assert.match(output, reason);
     assert.equal(code, 1);
+  }
+
+  /** `cluster run` only passes its words on, unless they hold a login. So this saves a process. */
+  #ask(words: string[]): Promise<{ code: number; output: string }> {
+    if (words.some((word) => word.startsWith("--user"))) return this.run(...words);
+    return askRunner(this.controlPort, words).then(
+      (lines) => ({ code: 0, output: `${lines.join("\n")}\n` }),
+      ({ message }) => ({ code: 1, output: `error: ${message}\n` }),
+    );
   }
 
   async status(): Promise<LocalStatus> {

@@ -2,6 +2,7 @@
 
 import { stripVTControlCharacters } from "node:util";
 import denoJson from "../../deno.json" with { type: "json" };
+import { denoArguments } from "#workers/command/deno_arguments.js";
 import { MemberProcess } from "#workers/tools/local_members/member_process.ts";
 
 export { has, LINUX, toolTest } from "./programs.ts";
@@ -95,8 +96,19 @@ export function singleMemberFlags(bench: Bench, name: string, ports: readonly [n
  * children.
  */
 export function runCluster(bench: Bench, ...args: readonly string[]): MemberProcess {
-  const command = denoJson.tasks.cluster.command.split(" ").slice(1);
-  const runner = new MemberProcess(Deno.execPath(), [...command, ...args], { INIT_CWD: bench.root });
+  return runClusterWith(bench, args, {});
+}
+
+export function runClusterWith(
+  bench: Bench,
+  args: readonly string[],
+  env: Record<string, string>,
+): MemberProcess {
+  // `cluster run` only talks to a runner. ./flotilla starts it without the launcher too.
+  const command = args.includes("run") && !args.includes("exec")
+    ? ["run", ...denoArguments("cluster", Deno.execPath())]
+    : denoJson.tasks.cluster.command.split(" ").slice(1);
+  const runner = new MemberProcess(Deno.execPath(), [...command, ...args], { ...env, INIT_CWD: bench.root });
   bench.keep({ kill: () => runner.kill("SIGTERM") });
   return runner;
 }
