@@ -17,6 +17,7 @@ import { frameOf } from "#workers/deno/grpc/grpc_wire.ts";
 import { startTemporaryCluster } from "#workers/tools/local_cluster/managed/temporary_cluster.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
 import { CTL } from "../ctl/programs.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 import { withBench } from "../support/tools.ts";
 
 const { KV, Lease } = rpc;
@@ -236,12 +237,12 @@ Deno.test("a member that stops takes its waiters out of their queues before it e
     await stopped;
   }));
 
-Deno.test("ten failovers end no stream that requires a leader", () =>
+Deno.test("failovers end no stream that requires a leader", () =>
   withThreeMembers([], async ({ bench, cluster }) => {
     const calls = bench.keep(new Calls());
     for (const { clientUrl } of cluster.members) await openAll(calls, clientUrl);
 
-    for (let round = 0; round < 10; round++) {
+    for (let round = 0; round < (IS_LONG_FORM ? 10 : 4); round++) {
       const leader = await eventually("a leader", () => cluster.leader());
       await cluster.act([{ kind: "pause", member: leader.name }]);
       const successor = await eventually("a successor", () => cluster.leader());

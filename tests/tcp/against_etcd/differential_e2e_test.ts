@@ -98,6 +98,8 @@ const { flags: FLAGS } = readArguments(defineCommand({
 }));
 /** Each run generates different calls, so repeated runs cover more cases. */
 const CALL_COUNT = FLAGS.calls;
+/** A single member has already answered the fixed script, so three members get only its beginning. */
+const CLUSTER_CALL_COUNT = FLAGS.fresh || FLAGS.seed !== null ? CALL_COUNT : CALL_COUNT / 3;
 const WATCH_COUNT = 100;
 const FIXED_SEED = 20_260_704;
 const FRESH_SEED = crypto.getRandomValues(new Uint32Array(1))[0]!;
@@ -161,7 +163,13 @@ etcdTest(
           }
           const seed = SEED, prng = new Prng(seed);
           const writer = new ScriptWriter(prng, { isForUsers: false });
-          await compare({ seed, prng, places, writer, script: keysAndLeases(script(writer)) });
+          await compare({
+            seed,
+            prng,
+            places,
+            writer,
+            script: keysAndLeases(script(writer, CLUSTER_CALL_COUNT)),
+          });
         } finally {
           for (const side of places.flat()) side.close();
         }
@@ -260,8 +268,8 @@ async function compare({ seed, prng, places, writer, script, differences = DIFFE
 }
 
 /** Each call is drawn when the one before has been answered. */
-function* script(writer: ScriptWriter): Generator<Call> {
-  for (let i = 0; i < CALL_COUNT; i++) yield writer.next();
+function* script(writer: ScriptWriter, count = CALL_COUNT): Generator<Call> {
+  for (let i = 0; i < count; i++) yield writer.next();
   yield* writer.closing();
 }
 

@@ -13,7 +13,7 @@ import { newerEtcdTest } from "../../support/newer_etcd.ts";
 import { baseMemberFlags, type Bench, withBench } from "../../support/tools.ts";
 import { assertLogins, hashesAt, logIn } from "./logins.ts";
 
-const SEEDS = IS_LONG_FORM ? Array.from({ length: 24 }, (_, at) => at + 1) : [1, 2];
+const SEEDS = IS_LONG_FORM ? Array.from({ length: 24 }, (_, at) => at + 1) : [1];
 const STEP_COUNT = 16;
 const SETTINGS = [
   "--heartbeat-interval=50",
@@ -196,25 +196,22 @@ mixedTest(
   },
 );
 
-mixedTest("an empty password, and one that looks like a hash, work beside etcd 3.4", 1, async (cluster) => {
-  await cluster.join("3.4");
-  await cluster.join("3.5");
-  await cluster.lead(cluster.etcds[0]);
-  for (const [name, password] of [["ann", ""], ["bob", `$2a$04$${"a".repeat(53)}`]]) {
-    await cluster.call("auth/user/add", { name, password }, /already exists/);
-    cluster.passwords.set(name, password);
-  }
-});
+mixedTest(
+  "an empty password, one that looks like a hash, and one that is set at etcd 3.5 work at etcd 3.4",
+  1,
+  async (cluster) => {
+    const add = async (name: string, password: string, at?: Node) => {
+      await cluster.call("auth/user/add", { name, password }, /already exists/, at);
+      cluster.passwords.set(name, password);
+    };
+    await cluster.join("3.4");
+    await cluster.join("3.5");
 
-mixedTest("a password that is set at etcd 3.5 works at etcd 3.4 while Flotilla leads", 1, async (cluster) => {
-  await cluster.join("3.4");
-  await cluster.join("3.5");
-  await cluster.lead(cluster.ours[0]);
-  await cluster.call(
-    "auth/user/add",
-    { name: "ann", password: "secret" },
-    /already exists/,
-    cluster.etcds[1],
-  );
-  cluster.passwords.set("ann", "secret");
-});
+    await cluster.lead(cluster.ours[0]);
+    await add("cy", "secret", cluster.etcds[1]);
+
+    await cluster.lead(cluster.etcds[0]);
+    await add("ann", "");
+    await add("bob", `$2a$04$${"a".repeat(53)}`);
+  },
+);
