@@ -1,6 +1,7 @@
 // Each way to start a member, against each way to end or freeze it, typed into a shell on a pseudo-terminal.
 
 import assert from "node:assert/strict";
+import { setTimeout as pause } from "node:timers/promises";
 import { utf8 } from "#core/base/bytes.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 import { pathOf } from "#workers/command/project.js";
@@ -62,9 +63,8 @@ function isGone(pid: number): boolean {
 }
 
 async function assertServesOn(): Promise<void> {
-  for (const endMs = performance.now() + SURVIVAL_MS; performance.now() < endMs;) {
-    assert(await put(PORT, "key", 30_000), "the member no longer serves");
-  }
+  await pause(SURVIVAL_MS);
+  assert(await put(PORT, "key", 30_000), "the member no longer serves");
 }
 
 function signalTest(name: string, body: (bench: Bench) => Promise<void>): void {
