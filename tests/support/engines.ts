@@ -55,6 +55,14 @@ const FIREFOX_PREFERENCES = {
   "toolkit.telemetry.enabled": false,
 };
 
+/** A short visit needs no spare process, few frames, and optimized code only where it runs very often. */
+const FIREFOX_SAVINGS = {
+  "browser.newtabpage.enabled": false,
+  "dom.ipc.processPrelaunch.enabled": false,
+  "javascript.options.ion.threshold": 15_000,
+  "layout.frame_rate": 20,
+};
+
 const callOf = (run: unknown, args: unknown[]) => `(async () => (${run})(...${JSON.stringify(args)}))()`;
 
 /** As in Chromium, a loaded page is laid out at a lower frame rate, and not painted. */
@@ -75,7 +83,7 @@ async function startFirefox(home: string): Promise<Tab> {
     executablePath: findProgram("firefox-esr")!,
     env: { ...process.env, HOME: home },
     userDataDir: home,
-    extraPrefsFirefox: FIREFOX_PREFERENCES,
+    extraPrefsFirefox: { ...FIREFOX_PREFERENCES, ...FIREFOX_SAVINGS },
     defaultViewport: WINDOW,
     timeout: STEP_MS_MAX,
   });
@@ -111,6 +119,7 @@ async function startWebKit(home: string): Promise<Tab> {
       XDG_RUNTIME_DIR: home,
       NO_AT_BRIDGE: "1",
       LIBGL_ALWAYS_SOFTWARE: "1",
+      JSC_useFTLJIT: "0",
       WEBKIT_DISABLE_COMPOSITING_MODE: "1",
     },
   });

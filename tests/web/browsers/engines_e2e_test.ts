@@ -12,6 +12,7 @@ import { buildSite, serveFolder } from "../../support/browser.ts";
 import { ENGINES, type Tab } from "../../support/engines.ts";
 import { has, singleMemberFlags, withBench } from "../../support/tools.ts";
 import { install, reportSkipped } from "../../support/skipped.ts";
+import { checkFirefoxScreens } from "./firefox_screens.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -247,5 +248,6 @@ for (const { name, programs, start } of ENGINES) {
         assert.deepEqual(tab.errors.splice(0), []);
       });
     }
+    if (name === "Firefox") await checkFirefoxScreens(test, tab, server.url);
   });
 }

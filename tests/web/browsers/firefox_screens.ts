@@ -3,11 +3,7 @@
 // JavaScript engine must also give the figures that an address promises.
 
 import assert from "node:assert/strict";
-import { rm } from "node:fs/promises";
-import { buildSite, serveFolder } from "../../support/browser.ts";
-import { ENGINES } from "../../support/engines.ts";
-import { install, reportSkipped } from "../../support/skipped.ts";
-import { has } from "../../support/tools.ts";
+import type { Tab } from "../../support/engines.ts";
 import { SCREEN_CHECKS } from "../monkey/screen_faults.ts";
 import { SCREENS } from "../monkey/steps.ts";
 
@@ -19,28 +15,13 @@ const FIRST_SCREENS = {
 };
 const VISITS = [["en", SCREENS.laptop], ["zh", SCREENS.landscape], ["en", SCREENS.phone]] as const;
 
-const firefox = ENGINES.find(({ name }) => name === "Firefox")!;
-const missing = firefox.programs.filter((program) => !has(program));
-if (missing.length > 0) reportSkipped(firefox.name, install(...missing));
-
-Deno.test("in Firefox, the page is as in Chromium", {
-  ignore: missing.length > 0,
-  sanitizeOps: false,
-  sanitizeResources: false,
-}, async (test) => {
-  await using cleanup = new AsyncDisposableStack();
-  const [home, site] = [await Deno.makeTempDir(), await buildSite("site")];
-  cleanup.defer(() => Deno.remove(site, { recursive: true }));
-  cleanup.defer(() => rm(home, { recursive: true, force: true, maxRetries: 5 }));
-  const server = cleanup.adopt(serveFolder(site), (server) => server.close());
-  const tab = cleanup.adopt(await firefox.start(home), (tab) => tab.close());
-
+export async function checkFirefoxScreens(test: Deno.TestContext, tab: Tab, url: string): Promise<void> {
   await test.step("nothing on the first screens is covered or cut", async () => {
     const faults: string[] = [];
     for (const [language, screen] of VISITS) {
       await tab.resize(screen);
       for (const [address, part] of Object.entries(FIRST_SCREENS)) {
-        await tab.open(`${server.url}?lang=${language}#/${address}`);
+        await tab.open(`${url}?lang=${language}#/${address}`);
         await tab.evaluate(drawn, part);
         const found = (await Promise.all(SCREEN_CHECKS.map((check) => tab.evaluate(check)))).flat();
         faults.push(...found.map((fault) => `${address}, ${screen.width} px, ${language}: ${fault}`));
@@ -52,7 +33,7 @@ Deno.test("in Firefox, the page is as in Chromium", {
 
   await test.step("a hundred crashes have the figures of tests/timing/crash_run_slow_test.ts", async () => {
     await tab.resize(SCREENS.laptop);
-    await tab.open(`${server.url}?lang=en#/watch/crashes?n=5&timeouts=150-180,150-300&seed=101&v=6`);
+    await tab.open(`${url}?lang=en#/watch/crashes?n=5&timeouts=150-180,150-300&seed=101&v=6`);
     await tab.evaluate(drawn, "[data-result=complete] ~ [data-result=complete]");
 
     const text = await tab.evaluate(() => document.querySelector("main")!.innerText);
@@ -64,7 +45,7 @@ Deno.test("in Firefox, the page is as in Chromium", {
       260,
     ]]);
   });
-});
+}
 
 /** Runs in the page. */
 async function drawn(part: string): Promise<void> {
