@@ -48,7 +48,7 @@ browserTest(
 
 browserTest("no drawer breaks a rule of axe, in either language or theme", "blank", async ({ page, url }) => {
   await openRun(page, url);
-  await page.evaluate(() => flotilla.put("x", "1"));
+  await page.evaluate(() => flotilla.put("x", "1").then(() => flotilla.pauseClock()));
   const found: string[] = [];
   for (const scheme of ["light", "dark"] as const) {
     await page.emulateMedia({ colorScheme: scheme });

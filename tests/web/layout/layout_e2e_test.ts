@@ -23,16 +23,17 @@ const DRAWERS = ["spacetime", "history", "meters", "terminal", "events"] as cons
  * Simulated clusters of each size, on the playground's stage and beside a lesson: live ones take seconds to
  * start.
  */
-const PLACES: readonly (readonly [name: string, open: (page: Page, size: number) => Promise<void>])[] = [
-  ["the playground", async (page, size) => {
-    await page.evaluate((size) => (location.hash = `#/run?s=7c1f&n=${size}&p=teach&r=etcd&at=100`), size);
-  }],
-  ["a lesson", async (page, size) => {
-    await page.evaluate(() => (location.hash = "#/learn/prevote/trial"));
-    await page.waitForFunction(() => flotilla.run().kind === "run");
-    await page.evaluate((size) => flotilla.startOver({ size }), size);
-  }],
-];
+const PLACES:
+  readonly (readonly [name: string, open: (page: Page, url: string, size: number) => Promise<void>])[] = [
+    ["the playground", async (page, url, size) => {
+      await page.goto(`${url}#/run?s=7c1f&n=${size}&p=teach&r=etcd&at=100`);
+    }],
+    ["a lesson", async (page, url, size) => {
+      await page.goto(`${url}#/learn/prevote/trial`);
+      await page.waitForFunction(() => flotilla.run().kind === "run");
+      await page.evaluate((size) => flotilla.startOver({ size }), size);
+    }],
+  ];
 
 for (const [placeAt, [place, open]] of PLACES.entries()) {
   browserTest(
@@ -40,11 +41,10 @@ for (const [placeAt, [place, open]] of PLACES.entries()) {
     "blank",
     async ({ page, url }) => {
       await page.emulateMedia({ reducedMotion: "reduce" });
-      await page.goto(url);
-      await page.evaluate(() => localStorage.setItem("flotilla.seen", "yes"));
-      await page.evaluate(() => localStorage.setItem("flotilla.allControls", "on"));
-      await page.reload();
-      await page.locator("[data-member]").first().waitFor();
+      await page.addInitScript(() =>
+        location.protocol === "http:" &&
+        Object.assign(localStorage, { "flotilla.seen": "yes", "flotilla.allControls": "on" })
+      );
       const faults: string[] = [];
       const look = async (...about: readonly (string | number)[]) => {
         faults.push(...(await faultsNow(page)).map((fault) => `${about.join(" ")}: ${fault}`));
@@ -61,7 +61,7 @@ for (const [placeAt, [place, open]] of PLACES.entries()) {
       let turn = 0;
       for (const [sizeAt, size] of SIZES.entries()) {
         await page.setViewportSize({ width: 1440, height: 900 });
-        await open(page, size);
+        await open(page, url, size);
         await split(page, size);
         for (const [widthAt, [width, height]] of DESKS.entries()) {
           // The short form gives each size one window: the largest cluster gets the smallest.

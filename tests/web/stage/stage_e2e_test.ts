@@ -7,7 +7,7 @@ import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
 import { accountOf, quorumOf } from "../../support/page_parts.ts";
 import { assertShown, expect } from "../../support/shown.ts";
-import { openPlayground, openRun, violationsOf, waitForAllMembers } from "../../support/watch_steps.ts";
+import { openPlayground, openRun, violationsOf } from "../../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -33,15 +33,10 @@ browserTest(
 
 browserTest(
   "a finger draws a lasso, and a phone has a knife and an undo button",
-  "site",
-  async ({ page, context, url }) => {
-    await openPlayground(page);
-    await page.close();
-    const phone = await context.newPage();
-    await phone.setViewportSize({ width: 390, height: 844 });
+  { viewport: { width: 390, height: 844 } },
+  async ({ page: phone, url }) => {
     await phone.goto(url);
-    await phone.locator("[data-role=leader]").first().waitFor();
-    await waitForAllMembers(phone);
+    await openPlayground(phone);
 
     await draw(phone, await boxAround(phone, ["infra3"]));
     await phone.getByRole("menuitem", { name: "Isolate" }).click();
