@@ -32,6 +32,8 @@ browserTest("the focus is visible at every stop of the main pages", "blank", asy
   for (const [turn, [address, part]] of Object.entries(PAGES).entries()) {
     await page.goto(`${url}#/${address}`);
     for (const [at, size] of SIZES.entries()) {
+      // At 200%, bars cover most. At 100%, the short form takes the pages whose columns differ there.
+      if (!IS_LONG_FORM && at === 0 && !/^run|crash$|^lab/.test(address)) continue;
       await page.setViewportSize(size);
       await page.evaluate(() => new Promise(requestAnimationFrame));
       await page.waitForSelector(part, { state: "attached" });

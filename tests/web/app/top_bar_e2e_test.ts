@@ -8,7 +8,10 @@ import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 const moreOf = (page: Page) => page.getByRole("navigation", { name: "Pages" }).getByRole("button");
 
-for (const [from, to] of [[null, "learn"], [null, "run?n=7"], ["setup", "lab"]]) {
+const LOADS = [[null, "learn"], [null, "run?n=7"], ["setup", "lab"]];
+
+// The short form shares the loads out between the focus and the click.
+for (const [from, to] of IS_LONG_FORM ? LOADS : LOADS.slice(1)) {
   browserTest(
     `the top bar keeps the focus that it got while ${to} loaded`,
     "blank",
@@ -22,7 +25,9 @@ for (const [from, to] of [[null, "learn"], [null, "run?n=7"], ["setup", "lab"]])
       await expect(moreOf(page)).toHaveAttribute("aria-expanded", "true");
     },
   );
+}
 
+for (const [from, to] of IS_LONG_FORM ? LOADS : LOADS.slice(0, 1)) {
   browserTest(`a click in the top bar counts if ${to} arrives during it`, "blank", async ({ page, url }) => {
     const finishLoading = await startLoading(page, url, from, to);
     await moreOf(page).hover();

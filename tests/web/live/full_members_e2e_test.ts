@@ -7,6 +7,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { en } from "#web/text/en.ts";
 import { browserTest } from "../../support/browser.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 import { expect } from "../../support/shown.ts";
 import { openPlayground } from "../../support/watch_steps.ts";
 import { alertWith } from "../../support/page_parts.ts";
@@ -15,8 +16,17 @@ declare const flotilla: FlotillaConsole;
 
 browserTest(
   "full members reject writes but keep running, and the page explains how to free space",
-  "site",
-  async ({ page }) => {
+  "blank",
+  async ({ page, context, url }) => {
+    if (!IS_LONG_FORM) {
+      // Members take a share of what the browser grants: here about 40 MB each, instead of 67.
+      const devtools = await context.newCDPSession(page);
+      await devtools.send("Storage.overrideQuotaForOrigin", {
+        origin: new URL(url).origin,
+        quotaSize: 2 ** 30,
+      });
+    }
+    await page.goto(url);
     await openPlayground(page);
     await page.evaluate(() => flotilla.speed(1));
 
