@@ -119,5 +119,5 @@ async function caughtUp(leader: string, follower: string): Promise<void> {
   const { applied } = await statusOf(leader);
   await eventually("the member catches up", async () => {
     return (await statusOf(follower)).applied >= applied ? true : null;
-  });
+  }, { isTimed: true });
 }
