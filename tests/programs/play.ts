@@ -32,7 +32,8 @@ export const FAULTS = {
 /** @returns the command that starts the Go programs. */
 export async function buildGoPrograms(bench) {
   const program = `${bench.root}/programs`;
-  const env = { GOPATH: "/usr/share/gocode", GO111MODULE: "off", GOPROXY: "off", GOFLAGS: "" };
+  // The compiler is faster if it collects garbage less often, and a first build compiles all of gRPC.
+  const env = { GOPATH: "/usr/share/gocode", GO111MODULE: "off", GOPROXY: "off", GOFLAGS: "", GOGC: "800" };
   const { code, output } = await bench.run("go", ["build", "-o", program, `${HERE}/go/main.go`], env).ended;
   assert.equal(code, 0, output);
   return [program];

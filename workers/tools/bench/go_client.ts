@@ -78,7 +78,8 @@ async function build(program: string): Promise<string | null> {
   try {
     const { success, stderr } = await new Deno.Command("go", {
       args: ["build", "-o", program, pathOf("workers/tools/bench/go_client/main.go")],
-      env: { GO111MODULE: "off", GOPATH: DEBIAN_GOPATH, GOFLAGS: "" },
+      // The compiler is faster if it collects garbage less often.
+      env: { GO111MODULE: "off", GOPATH: DEBIAN_GOPATH, GOFLAGS: "", GOGC: "800" },
     }).output();
     return success ? null : `go build failed: ${new TextDecoder().decode(stderr).trim()}`;
   } catch (error) {
