@@ -8,7 +8,7 @@ await() {
   SECONDS=0
   until grep -qs "$2" "$1"; do
     [ $SECONDS -lt 150 ] || { echo "$1 lacks: $2"; exit 1; }
-    sleep 0.05
+    sleep 0.2
   done
 }
 on() { (cd "m$1" && exec nsenter --net="/proc/$(cat pid)/ns/net" "${flotilla[@]}" "${@:2}"); }

@@ -126,12 +126,13 @@ function left(folder: string): readonly string[] {
 }
 
 toolTest(
-  [LINUX, "etcdctl", "bash", "script"],
+  [LINUX, "etcdctl", "etcd", "bash", "script"],
   "a drill hands over to the user's shell, and leaves nothing",
   async () => {
     await drillsEnded();
     const folder = Deno.makeTempDirSync({ prefix: "flotilla-tcp-" });
-    const command = `${Deno.execPath()} ${denoJson.tasks.incident.command.replace(/^deno /, "")} quota-full`;
+    const task = denoJson.tasks.incident.command.replace(/^deno /, "");
+    const command = `${Deno.execPath()} ${task} quota-full --etcd etcd`;
     const drill = new MemberProcess("script", ["-qec", command, "/dev/null"], {
       INIT_CWD: folder,
       TMPDIR: folder,
