@@ -18,7 +18,7 @@ import { readSite } from "#workers/command/site/site_files.js";
 import { siteServer } from "#workers/command/site/site_server.js";
 import { assertShown, expect } from "../../support/shown.ts";
 
-browserTest("the site opens from its copy without its server, below any folder", "harness", async () => {
+browserTest("the site opens from its copy without its server, below any folder", "blank", async () => {
   const folder = await buildSite("site");
   const server = serveFolder(folder, "/some/where/");
   const visitor = await newVisitor({ serviceWorkers: "allow" });
@@ -57,27 +57,28 @@ browserTest("the site opens from its copy without its server, below any folder",
   }
 });
 
-browserTest("a newer version replaces the page once the visitor accepts it", "harness", async () => {
-  const folder = await buildSite("site");
+browserTest("a newer version replaces the page once the visitor accepts it", "blank", async () => {
+  const folder = await buildSite("site"), assets = await shrinkCopy(folder);
   const server = serveFolder(folder);
   const visitor = await newVisitor({ serviceWorkers: "allow" });
   try {
     const page = await visitor.newPage();
-    await page.goto(server.url);
+    await page.goto(`${server.url}#/setup`);
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
     await publishNewer(folder);
     // The update succeeds only if it reuses the assets that the browser already has.
-    await Deno.remove(`${folder}/assets`, { recursive: true });
+    for (const asset of assets) await Deno.remove(`${folder}/${asset}`);
     await (await visitor.newCDPSession(page)).send("Network.clearBrowserCache");
     await page.goto(`${server.url}sizing/`);
     assert.equal(await editionOf(page), "second", "the guide is fresh at the next load");
-    await page.goto(server.url);
+    await page.goto(`${server.url}#/setup`);
     assert.equal(await editionOf(page), null, "the copy that is there serves until somebody says yes");
     await page.locator("[data-newer-version]").waitFor();
     assert.deepEqual(await violationsOf(page, "[data-newer-version]"), []);
     await page.locator("[data-newer-version]").getByRole("button", { name: "Load it" }).click();
 
     await page.waitForFunction(() => document.documentElement.dataset["edition"] === "second");
+    await page.getByRole("link", { name: "Watch", exact: true }).click();
     await page.locator("[data-role=leader]").first().waitFor();
     await expect(page.locator("[data-newer-version]")).toHaveCount(0);
     await assertShown(() => copyCountIn(page), 1, "the older copy is gone");
@@ -90,9 +91,10 @@ browserTest("a newer version replaces the page once the visitor accepts it", "ha
 
 browserTest(
   "loading a newer version in one tab leaves another its run and its files",
-  "harness",
+  "blank",
   async () => {
     const folder = await buildSite("site");
+    await shrinkCopy(folder);
     const server = serveFolder(folder);
     const visitor = await newVisitor({ serviceWorkers: "allow" });
     try {
@@ -128,7 +130,7 @@ browserTest(
   },
 );
 
-browserTest("a page that a command serves on a random port stores no copy", "harness", async () => {
+browserTest("a page that a command serves on a random port stores no copy", "blank", async () => {
   const folder = await buildSite("site");
   const server = siteServer(readSite(folder));
   const visitor = await newVisitor({ serviceWorkers: "allow" });
@@ -147,7 +149,7 @@ browserTest("a page that a command serves on a random port stores no copy", "har
   }
 });
 
-browserTest("Chromium finds no obstacle to installing the site", "harness", async () => {
+browserTest("Chromium finds no obstacle to installing the site", "blank", async () => {
   const folder = await buildSite("site");
   const server = serveFolder(folder, "/below/");
   // The headless shell cannot install sites, and does not check whether they are installable.
@@ -155,7 +157,7 @@ browserTest("Chromium finds no obstacle to installing the site", "harness", asyn
   const visitor = await browser.newContext();
   try {
     const page = await visitor.newPage();
-    await page.goto(server.url);
+    await page.goto(`${server.url}#/setup`);
     const devtools = await visitor.newCDPSession(page);
     const manifest = await devtools.send("Page.getAppManifest");
     const { installabilityErrors } = await devtools.send("Page.getInstallabilityErrors");
@@ -171,6 +173,20 @@ browserTest("Chromium finds no obstacle to installing the site", "harness", asyn
     await Deno.remove(folder, { recursive: true });
   }
 });
+
+/**
+ * Leaves most of the site's hundreds of files out of its copy, because storing them is slow.
+ * @returns the assets that stay in it.
+ */
+async function shrinkCopy(folder: string): Promise<readonly string[]> {
+  const worker = await Deno.readTextFile(`${folder}/sw.js`);
+  const [list] = /(?<=SITE_FILES = )\[.*\]/.exec(worker)!;
+  const kept = (JSON.parse(list) as string[]).filter((file) =>
+    /^assets\/(index|offer)-/.test(file) || !/^(assets|pictures|lessons|zh)\//.test(file)
+  );
+  await Deno.writeTextFile(`${folder}/sw.js`, worker.replace(list, JSON.stringify(kept)));
+  return kept.filter((file) => file.startsWith("assets/"));
+}
 
 function copyCountIn(page: Page): Promise<number> {
   return page.evaluate(async () => (await caches.keys()).length);
