@@ -26,9 +26,9 @@ const RIGHT = `function mayVote(votedFor, candidate) {
 `;
 
 browserTest(
-  "by keyboard alone, a wrong rule fails, is corrected, and passes",
+  "by keyboard alone, a wrong rule fails, is corrected, and passes, which a second tab learns",
   "blank",
-  async ({ page, url }) => {
+  async ({ page, context, url }) => {
     await page.goto(`${url}#/learn`);
     await tabTo(page, "nav button[aria-expanded]");
     await page.keyboard.press("Enter");
@@ -57,10 +57,14 @@ browserTest(
     await expect(page.locator(".cm-tooltip-autocomplete li[aria-selected]")).toHaveText(/^votedFor/, {
       useInnerText: true,
     });
+    const other = await context.newPage();
+    await other.goto(page.url());
+    await other.locator(".cm-content").waitFor();
     await page.keyboard.press("Control+A");
     await page.keyboard.insertText(RIGHT);
     await page.keyboard.press("Control+Enter");
     await page.locator("[data-answer=held]").waitFor();
+    await other.locator("[data-done='1']").waitFor();
     assert.deepEqual(await faultsOf(page), []);
     await page.keyboard.press("Escape");
     await tabTo(page, "[data-next]");
@@ -137,11 +141,11 @@ browserTest(
 );
 
 browserTest(
-  "a whole algorithm passes its first stage, and runs a cluster on the stage",
+  "a whole algorithm passes its first two stages, and runs a cluster on the stage",
   "blank",
   async ({ page, url }) => {
     const solution = new URL("../content/whole/answers/figure-2.js", import.meta.url);
-    await page.goto(`${url}#/write/raft/1`);
+    await page.goto(`${url}#/write/raft/2`);
     await page.locator(".cm-content").click();
     await page.keyboard.press("Control+A");
     await page.keyboard.insertText(await Deno.readTextFile(solution));
@@ -151,16 +155,16 @@ browserTest(
     assert.deepEqual(await faultsOf(page), []);
 
     // An earlier stage's run takes nothing away, and its verdict stays with that stage.
-    await page.locator("[data-next]").click();
-    await expect(page.locator("[data-answer]")).toHaveCount(0);
-    await page.locator("[data-act=run-code]").click();
-    await page.locator("[data-answer=held]").waitFor();
     const passedCount = await page.locator("[data-test][data-state=held]").count();
-    await page.goBack();
+    await page.goto(`${url}#/write/raft/1`);
     await expect(page.locator("[data-answer]")).toHaveCount(0);
     await page.locator("[data-act=run-code]").click();
     await page.locator("[data-answer=held]").waitFor();
     await expect(page.locator("[data-test][data-state=held]")).toHaveCount(passedCount);
+    await page.locator("[data-next]").click();
+    await expect(page).toHaveURL(/raft\/2$/);
+    await expect(page.locator("[data-answer]")).toHaveCount(0);
+    await page.goBack();
 
     await page.locator("[data-own]").click();
     await page.evaluate(() => flotilla.speed(1));
@@ -181,10 +185,10 @@ browserTest(
     await other.locator(".cm-content").waitFor();
     await page.locator(".cm-content").click();
     await page.keyboard.press("Control+A");
-    await page.keyboard.insertText(RIGHT);
+    // A wrong rule gets its verdict much sooner than a right one.
+    await page.keyboard.insertText(RIGHT.replace("votedFor === candidate", "votedFor !== null"));
     await page.locator("[data-act=run-code]").dblclick();
-    await page.locator("[data-answer=held]").waitFor();
-    await other.locator("[data-done='1']").waitFor();
+    await page.locator("[data-answer=breaks]").waitFor();
     await other.locator(".cm-content").getByText("votedFor === null").waitFor();
 
     await other.locator("[data-act=start-over]").click();
