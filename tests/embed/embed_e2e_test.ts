@@ -147,7 +147,7 @@ browserTest(
 
 browserTest(
   "no text overlaps in an embedded page of any usual size",
-  "site",
+  "blank",
   async ({ page, url }) => {
     const checkSizes = async (name: string): Promise<void> => {
       for (const [width, height] of [[350, 400], [560, 320], [760, 480]] as const) {

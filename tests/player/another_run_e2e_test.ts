@@ -29,8 +29,8 @@ browserTest(
   "a second tab gets a simulated cluster that works, and says why",
   "site",
   async ({ page, context, url }) => {
-    await openPlayground(page);
     // The cluster lives in the first tab.
+    await page.waitForFunction(() => flotilla.leader() !== null);
     const other = await context.newPage();
     await other.goto(url);
     await alertsOf(other).filter({ hasText: "another tab is running your saved cluster" }).waitFor();

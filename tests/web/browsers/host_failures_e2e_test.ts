@@ -82,12 +82,17 @@ browserTest(
 );
 
 browserTest(
-  "a second tab offers to take over when the first one leaves",
+  "a second tab shows a broken link's error before its notice, and offers to take over when the first one leaves",
   "site",
   async ({ page, context, url }) => {
     await openPlayground(page);
     await page.evaluate(() => flotilla.put("k", "saved"));
     const second = await context.newPage();
+    await second.goto(`${url}#/run?s=zz&n=3`);
+    await second.waitForFunction(() => flotilla.members().length > 0);
+    await alertWith(second, "cannot be opened").getByRole("button").click();
+    await alertWith(second, "another tab").getByRole("button").click();
+    await alertsOf(second).waitFor({ state: "detached" });
     await second.goto(url);
     await alertWith(second, "another tab").waitFor();
 
@@ -99,22 +104,6 @@ browserTest(
 
     await untilLed(second);
     assert.match(JSON.stringify(await second.evaluate(() => flotilla.get("k"))), /saved/);
-  },
-);
-
-browserTest(
-  "in a second tab, a broken link's error comes before the notice about the first",
-  "site",
-  async ({ page, context, url }) => {
-    await untilLed(page);
-    const second = await context.newPage();
-
-    await second.goto(`${url}#/run?s=zz&n=3`);
-    await second.waitForFunction(() => flotilla.members().length > 0);
-
-    await alertWith(second, "cannot be opened").getByRole("button").click();
-    await alertWith(second, "another tab").getByRole("button").click();
-    await alertsOf(second).waitFor({ state: "detached" });
   },
 );
 
