@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { formFromQuery } from "#web/pages/setup/address_form.ts";
 import { loopbackForm, programsBeside, succeeded, TestDeployment } from "../setup/machines.ts";
 import { browserTest } from "../support/browser.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 import { has, withBench } from "../support/tools.ts";
 import { install, reportSkipped } from "../support/skipped.ts";
 import { open, press, STRETCHED } from "./page_steps.ts";
@@ -25,8 +26,9 @@ browserTest(
   "the sheet prints on one A4 and one Letter page, in both languages",
   "blank",
   async ({ page, url }) => {
-    for (const lang of ["en", "zh"]) {
-      for (const address of [STRETCHED, LONGEST, `${LONGEST}&workload=patroni&retention=3d`, "#/lab"]) {
+    for (const [lang, own] of [["en", STRETCHED], ["zh", "#/lab"]]) {
+      const others = IS_LONG_FORM ? [STRETCHED, LONGEST, "#/lab"] : [own];
+      for (const address of [`${LONGEST}&workload=patroni&retention=3d`, ...others]) {
         await open(page, `${url}?lang=${lang}${address}`, { folds: ["fit"] });
         for (const format of ["A4", "Letter"]) {
           const pdf = await page.pdf({ format, margin: MARGIN });

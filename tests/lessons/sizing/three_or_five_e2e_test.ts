@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { readCourse } from "#lessons/course.ts";
-import { browserTest, listenForComplaints, newVisitor } from "../../support/browser.ts";
+import { browserTest } from "../../support/browser.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 import { assertShown } from "../../support/shown.ts";
 import { completeLesson, SCREENS, waitOutDoubleTap } from "../playthrough/reader.ts";
 
@@ -25,14 +26,11 @@ const ROUTE = {
   },
 };
 
-for (const [language, words] of Object.entries(ROUTE)) {
+for (const [language, words] of Object.entries(ROUTE).slice(0, IS_LONG_FORM ? undefined : 1)) {
   browserTest(
     `on a phone, the figures agree from the front page to Sizing: ${language}`,
-    "blank",
-    async ({ url, complaints }) => {
-      await using context = await newVisitor({ ...SCREENS.phone, reducedMotion: "reduce" });
-      const page = await context.newPage();
-      listenForComplaints(page, complaints);
+    { ...SCREENS.phone, reducedMotion: "reduce" },
+    async ({ page, url }) => {
       const site = `${url}?lang=${language}`;
       const texts = (selector: string) => page.locator(selector).allInnerTexts();
       const taught: Record<string, string[]> = {};
