@@ -1,8 +1,8 @@
 /// <reference lib="dom" />
 // A page whose time passes only in fixed steps, and whose random numbers come from a seed. Between two steps, all
-// that takes real time comes to an end: downloads, storage, jobs in workers, scrolling and animations.
+// that takes real time comes to an end: downloads, imports, storage, jobs, scrolling and animations.
 
-import type { BrowserContext, Page } from "playwright-core";
+import type { BrowserContext, Page, Route } from "playwright-core";
 import { HOST_CHANNEL } from "#workers/browser/live/cluster_registry.ts";
 import { HOST_LOCK } from "#workers/browser/live/locks.ts";
 import { disablePainting } from "../../support/browser_context.ts";
@@ -13,6 +13,11 @@ const START_TIME = Date.UTC(2030, 0, 1);
 const STEP_MS = 100;
 const LOADING_STEPS_MAX = 100;
 const DOWNLOAD_MS_MAX = 10_000;
+const REPORTED_IMPORT = `function reportedImport(url) {
+  const loading = import(url);
+  globalThis.awaitAtRest?.(loading);
+  return loading;
+}`;
 
 export interface PausedPage {
   readonly page: Page;
@@ -30,6 +35,7 @@ export async function openPausedPage(
   await context.addInitScript(disablePainting);
   await context.addInitScript(seedRandomNumbers, seed);
   await context.addInitScript(defineRest, !isLive);
+  await context.route(/\/assets\/(?!.*_worker-).*\.js$/, reportImports);
   if (!isLive) await context.addInitScript(poseAsHost, { channel: HOST_CHANNEL, lock: HOST_LOCK });
   await context.clock.install({ time: START_TIME - 60_000 });
   await context.clock.pauseAt(START_TIME);
@@ -62,6 +68,14 @@ export async function openPausedPage(
     }
   };
   return { page, tick, untilOpen };
+}
+
+/** A module is compiled after its download has ended, and no event says when it has run. */
+async function reportImports(route: Route): Promise<void> {
+  const source = await (await fetch(route.request().url())).text();
+  const changed = source.replaceAll(/\bimport\((?=[`"]\.\/)/g, "reportedImport(");
+  if (changed === source) return await route.fallback();
+  await route.fulfill({ contentType: "text/javascript", body: `${changed}\n${REPORTED_IMPORT}` });
 }
 
 /** Runs in the page. */
@@ -111,15 +125,20 @@ function defineRest(awaitsWorkers: boolean): void {
     isRestless ||= calls.delete(data?.id);
   }
 
-  let storageCount = 0;
+  let pendingCount = 0;
+  const awaitAtRest = (work: Promise<unknown>) => {
+    pendingCount += 1;
+    work.catch(() => {}).then(() => [pendingCount, isRestless] = [pendingCount - 1, true]);
+  };
+  Object.assign(globalThis, { awaitAtRest });
+
   for (const [owner, method] of [[IDBFactory, "open"], [IDBDatabase, "transaction"]] as const) {
     const begin = owner.prototype[method];
     owner.prototype[method] = function (...parameters) {
-      const work = begin.apply(this, parameters), ended = new AbortController();
-      storageCount += 1;
-      ended.signal.onabort = () => [storageCount, isRestless] = [storageCount - 1, true];
+      const work = begin.apply(this, parameters), { promise, resolve } = Promise.withResolvers();
+      awaitAtRest(promise);
       for (const type of method === "open" ? ["success", "error", "blocked"] : ["complete", "abort"]) {
-        work.addEventListener(type, () => ended.abort());
+        work.addEventListener(type, resolve);
       }
       return work;
     };
@@ -135,6 +154,6 @@ function defineRest(awaitsWorkers: boolean): void {
       }
       await new Promise(realFrame);
       await new Promise(realFrame);
-    } while (isRestless || calls.size > 0 || storageCount > 0 || document.fonts.status === "loading");
+    } while (isRestless || calls.size > 0 || pendingCount > 0 || document.fonts.status === "loading");
   });
 }
