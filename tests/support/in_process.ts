@@ -115,7 +115,7 @@ async function withVisitor(
   { seed = 1, delays = CONSTANT_DELAYS, ...device }: Visitor & { readonly delays?: Delays },
   run: (visit: Visit) => Promise<void>,
 ): Promise<void> {
-  site ??= pageBundle().then((bundle) => new Site(bundle));
+  site ??= pageBundle().then(Site.open);
   const tab = new Tab(await site, { ...LAPTOP, ...device }, { seed, delays }),
     page = new DomPage(tab),
     { complaints } = tab;

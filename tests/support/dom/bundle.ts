@@ -8,11 +8,14 @@ import { fileURLToPath } from "node:url";
 import type { Plugin } from "vite";
 import { stampOf } from "../../../workers/command/stamps.js";
 import { virtualModules } from "#web/build/virtual_modules.ts";
+import { sharing } from "./shared_modules.ts";
 
 export interface Bundle {
   /** Declares `entries`: a function for the page, and one for the path of each worker. */
   readonly code: string;
   readonly css: string;
+  /** The modules that the script expects from outside (shared_modules.ts). */
+  readonly sharedPaths: readonly string[];
 }
 
 export const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
@@ -24,7 +27,13 @@ const RECORD_FILE = join(ROOT, "tests/out/page/page.json");
 /** The page's sources, the plugins that build it, and what those read. */
 const FOLDERS = ["core", "web", "workers", "lessons", "extras"];
 const NOT_OF_THE_PAGE = /^workers\/(deno|tools)\/|\/tests\//;
-const SETTINGS = ["package.json", "package-lock.json", "vite.config.ts", "tests/support/dom/bundle.ts"];
+const SETTINGS = [
+  "package.json",
+  "package-lock.json",
+  "vite.config.ts",
+  "tests/support/dom/bundle.ts",
+  "tests/support/dom/shared_modules.ts",
+];
 export const PAGE_SOURCES: readonly string[] = [...FOLDERS, ...SETTINGS];
 /** They write files beside the page. */
 const UNUSED_PLUGINS = ["plain-pages", "licenses", "preload-watch", "service-worker", "dev-server"];
@@ -37,15 +46,15 @@ export async function pageBundle(): Promise<Bundle> {
   const stamp = stampOfSources();
   try {
     const record = JSON.parse(readFileSync(RECORD_FILE, "utf8"));
-    if (record.stamp === stamp) return { code: readFileSync(SCRIPT_FILE, "utf8"), css: record.css };
+    if (record.stamp === stamp) return { ...record, code: readFileSync(SCRIPT_FILE, "utf8") };
   } catch {
     // There is no build yet.
   }
-  const { code, css } = await build();
+  const { code, ...rest } = await build();
   mkdirSync(dirname(SCRIPT_FILE), { recursive: true });
   replaceFile(SCRIPT_FILE, code);
-  replaceFile(RECORD_FILE, JSON.stringify({ stamp, css }));
-  return { code, css };
+  replaceFile(RECORD_FILE, JSON.stringify({ stamp, ...rest }));
+  return { code, ...rest };
 }
 
 function stampOfSources(): string {
@@ -65,6 +74,7 @@ async function build(): Promise<Bundle> {
     import("../../../vite.config.ts"),
   ]);
   const { plugins, css } = configOf({ command: "build", mode: "test" });
+  const sharedPaths: string[] = [];
   const [{ output }] = await vite.build({
     configFile: false,
     root: join(ROOT, "web"),
@@ -74,7 +84,11 @@ async function build(): Promise<Bundle> {
     publicDir: false,
     css,
     define: { "import.meta.url": "location.href" },
-    plugins: [entries(), plugins.flat().filter(({ name }) => !UNUSED_PLUGINS.includes(name))],
+    plugins: [
+      entries(),
+      sharing(sharedPaths),
+      plugins.flat().filter(({ name }) => !UNUSED_PLUGINS.includes(name)),
+    ],
     build: {
       write: false,
       minify: false,
@@ -86,7 +100,7 @@ async function build(): Promise<Bundle> {
     },
   });
   const styles = output.find(({ fileName }) => fileName === "page.css").source;
-  return { code: output[0].code, css: styles };
+  return { code: output[0].code, css: styles, sharedPaths };
 }
 
 /** Provides the script's entry, and replaces each worker's URL by its path. */

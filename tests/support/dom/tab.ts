@@ -14,6 +14,7 @@ import { TabStorage } from "../simulated_tab/storage.ts";
 import { stubGlobals } from "../stub_globals.ts";
 import { type Bundle, PAGE_ENTRY, SCRIPT_FILE } from "./bundle.ts";
 import { SessionHistory } from "./session_history.ts";
+import { loadShared, SHARED_VARIABLE } from "./shared_modules.ts";
 import { indexRules, type RuleIndex } from "./styles.ts";
 import { type Device, domGlobalsOf, type DomWindow, openWindow } from "./window.ts";
 
@@ -35,18 +36,30 @@ interface Chance {
 export class Site {
   readonly rules: RuleIndex;
   readonly #code: string;
+  readonly #sharedModules: Globals;
   #compiled: { readonly names: readonly string[]; run(...globals: unknown[]): Entries } | null = null;
 
-  constructor({ code, css }: Bundle) {
+  static async open(bundle: Bundle): Promise<Site> {
+    return new Site(bundle, await loadShared(bundle.sharedPaths));
+  }
+
+  private constructor({ code, css }: Bundle, sharedModules: Globals) {
     this.#code = code;
+    this.#sharedModules = sharedModules;
     this.rules = indexRules(css);
   }
 
   /** The first call must be for a page, whose globals include the names of a worker's. */
   start(entry: string, globals: Globals): Promise<unknown> {
     const names = Object.keys(globals), source = `${this.#code}\nreturn entries;`;
-    this.#compiled ??= { names, run: compileFunction(source, names, { filename: SCRIPT_FILE }) as never };
-    return this.#compiled.run(...this.#compiled.names.map((name) => globals[name]))[entry]!();
+    this.#compiled ??= {
+      names,
+      run: compileFunction(source, [SHARED_VARIABLE, ...names], { filename: SCRIPT_FILE }) as never,
+    };
+    return this.#compiled.run(
+      this.#sharedModules,
+      ...this.#compiled.names.map((name) => globals[name]),
+    )[entry]!();
   }
 }
 
