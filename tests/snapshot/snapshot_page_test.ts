@@ -6,10 +6,13 @@ import { utf8 } from "#core/base/bytes.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import { snapshotEn } from "#web/pages/snapshot/en.ts";
 import { snapshotZh } from "#web/pages/snapshot/zh.ts";
+import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { pageTest } from "../support/in_process.ts";
 import { expect } from "../support/shown.ts";
 import { give } from "./page_steps.ts";
 import { sampleSnapshot } from "./sample_snapshot.ts";
+
+declare const flotilla: FlotillaConsole;
 
 const FILE = sampleSnapshot();
 
@@ -129,5 +132,28 @@ pageTest(
     await expect(page.locator("main :is(.wait, .warn)")).toHaveText([
       snapshotEn.reading("second.db"),
     ], { useInnerText: true });
+  },
+);
+
+pageTest(
+  "a snapshot of the tab's own cluster can be saved for its restore commands",
+  "site",
+  async (test) => {
+    const { page, url } = test;
+    await page.waitForFunction(() => flotilla.leader());
+    await page.evaluate(() => flotilla.put("kept", "in the file"));
+    await page.goto(`${url}#/snapshot`);
+    await page.getByRole("button", { name: snapshotEn.own }).click();
+    const save = page.getByRole("button", { name: snapshotEn.save });
+    await save.waitFor();
+
+    const [download] = await Promise.all([page.waitForEvent("download"), save.click()]);
+
+    await page.getByText(`restore ${download.suggestedFilename()}`).first().waitFor();
+    await give(page, "saved.db", Deno.readFileSync(await download.path()));
+    await page.getByText("restore saved.db").first().waitFor();
+    await page.waitForSelector("[data-hash-verdict=matches]");
+    await page.getByRole("row").filter({ hasText: "kept" }).getByText("in the file").waitFor();
+    await expect(save).toHaveCount(0);
   },
 );
