@@ -24,9 +24,10 @@ newCloneTest("each subcommand starts by itself with an empty .cache", async ({ r
   const names = [...overview.matchAll(/^ {2}(\S+)/gm)].map(([, name]) => name!);
   assert.deepEqual(Object.keys(FIRST_USES).filter((name) => !names.includes(name)), []);
 
-  for (const [at, name] of names.entries()) {
+  // Each start bundles the subcommand, so the short form takes only those with a first use, and the ways in turns.
+  // laptop_e2e_test.ts starts every task.
+  for (const [at, name] of names.filter((name) => IS_LONG_FORM || name in FIRST_USES).entries()) {
     await test.step(name, async () => {
-      // Each start bundles the subcommand, so the short form takes the ways in turns.
       for (const way of IS_LONG_FORM ? WAYS : [WAYS[at % WAYS.length]]) {
         const help = await run(`${FORGET}; ${way} ${name} --help`);
         assert.match(help, /usage|\[flags\]/i);

@@ -9,7 +9,7 @@ import { IS_LONG_FORM } from "../support/long_form.ts";
 import { SimulatedTab } from "../support/simulated_tab/tab.ts";
 import { MemberRuntime } from "#workers/browser/live/member_runtime.ts";
 
-for (let seed = 1; seed <= (IS_LONG_FORM ? 40 : 2); seed++) {
+for (let seed = 1; seed <= (IS_LONG_FORM ? 40 : 1); seed++) {
   Deno.test(`a branch at any event of a live run has no violation and no exception, seed ${seed}`, async () => {
     using tab = new SimulatedTab(seed);
     const prng = new Prng(seed);

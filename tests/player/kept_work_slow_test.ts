@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { Prng } from "#core/base/prng.ts";
+import { shuffled } from "#core/teaching/possible/exam.ts";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { pageWalk } from "../support/in_process.ts";
 import { IS_LONG_FORM } from "../support/long_form.ts";
@@ -170,7 +171,7 @@ const STEPS = [
   "openALink", "goToWatch", "lookElsewhereAndGoBack", "reload",
 ] as const;
 
-for (let seed = 1; seed <= (IS_LONG_FORM ? 60 : 3); seed++) {
+for (let seed = 1; seed <= (IS_LONG_FORM ? 60 : 1); seed++) {
   pageWalk(`no chapter of the visitor is lost without a word, seed ${seed}`, seed, async ({ page, url }) => {
     await page.getByRole("button", { name: "Skip the intro" }).click();
     await turnOnAllControls(page);
@@ -179,8 +180,8 @@ for (let seed = 1; seed <= (IS_LONG_FORM ? 60 : 3); seed++) {
     const prng = new Prng(seed), visitor = new Visitor(page, url, seed);
     const trail: string[] = [];
 
-    for (let count = 0; count < 24; count++) {
-      const step = prng.pick(STEPS);
+    // Each step is taken at least twice.
+    for (const step of shuffled([...STEPS, ...STEPS], prng)) {
       trail.push(step);
       await visitor[step]();
       await visitor.check(trail.join(" "));

@@ -11,7 +11,7 @@ async function delayWorkers({ tab: { loop, workers } }, busyMs: number): Promise
   }
 }
 
-for (let seed = 1; seed <= (IS_LONG_FORM ? 4 : 2); seed++) {
+for (let seed = 1; seed <= (IS_LONG_FORM ? 4 : 1); seed++) {
   pageWalk(
     `the player's buttons and keys keep their rules, seed ${seed}`,
     seed,

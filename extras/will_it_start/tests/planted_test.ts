@@ -1,6 +1,7 @@
 // Plants one mistake in a valid cluster, in each way that people write one, and applies the correction.
 
 import assert from "node:assert/strict";
+import { IS_LONG_FORM } from "#tests/support/long_form.ts";
 import { checkPaste } from "../core/check.ts";
 import { correctionOf } from "../core/correction/correction.ts";
 import { checkEn } from "../web/en.ts";
@@ -20,15 +21,18 @@ function hasEvidence(mistake: Mistake, { style, naming }: { style: StyleName; na
   return naming !== "irregular" || !isWrittenOnce;
 }
 
-for (const style of Object.keys(STYLES) as StyleName[]) {
+for (const [shift, style] of (Object.keys(STYLES) as StyleName[]).entries()) {
   Deno.test(`a mistake in "${style}" is corrected to the valid text, or is not called corrected`, () => {
     const failures: string[] = [];
     let restoredCount = 0;
     let seed = FIRST_SEED;
-    for (const naming of namingsOf(style)) {
+    const namings = namingsOf(style);
+    for (const [turn, naming] of namings.entries()) {
       assert.equal(checkPaste(STYLES[style].write(machinesOf(naming, 3))).outcome, "forms", naming);
-      for (const mistake of MISTAKES) {
+      for (const [at, mistake] of MISTAKES.entries()) {
         seed += 1;
+        // The short form plants each mistake with one naming, in turns.
+        if (!IS_LONG_FORM && (at + shift) % namings.length !== turn) continue;
         const machines = machinesOf(
           naming,
           SIZES[(seed + Math.floor(seed / MISTAKES.length)) % SIZES.length]!,
@@ -53,6 +57,6 @@ for (const style of Object.keys(STYLES) as StyleName[]) {
       }
     }
     assert.deepEqual(failures, []);
-    assert.ok(restoredCount >= 4 * namingsOf(style).length, `${restoredCount}`);
+    assert.ok(restoredCount >= 4 * (IS_LONG_FORM ? namings.length : 1), `${restoredCount}`);
   });
 }

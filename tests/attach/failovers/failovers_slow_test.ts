@@ -1,6 +1,12 @@
-// A refused addition, and each kind of failover once. every_failover_slow_test.ts has the rest.
+// The recordings have a refused addition, and then four kinds of failover in turns. The short form replays each
+// recording in full once, and each kind once more with or without the runner.
 
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 import { replayTest } from "./replay.ts";
 
-replayTest({ program: "flotilla", hasRunner: true, failovers: ["addition", 1] });
-replayTest({ program: "etcd", hasRunner: false, failovers: [1, 4] });
+const WHOLE = ["addition", 30] as const;
+
+replayTest({ program: "flotilla", hasRunner: false, failovers: WHOLE });
+replayTest({ program: "etcd", hasRunner: true, failovers: WHOLE });
+replayTest({ program: "flotilla", hasRunner: true, failovers: IS_LONG_FORM ? WHOLE : ["addition", 1] });
+replayTest({ program: "etcd", hasRunner: false, failovers: IS_LONG_FORM ? WHOLE : [1, 4] });

@@ -8,8 +8,8 @@ import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 /** How many moves the search makes, and the stages at which they can end. */
 const SEARCHES = {
-  "commit/lose": [3, ["open", "outOfReach", "reached"]],
-  "commit/keep": [3, ["open"]],
+  "commit/lose": [IS_LONG_FORM ? 3 : 2, ["open", "outOfReach", "reached"]],
+  "commit/keep": [IS_LONG_FORM ? 3 : 2, ["open"]],
   "stale-leader/two": [3, ["open", "reached"]],
   "tolerance/stairs": [7, ["open", "reached"]],
   "two-sites/larger": [4, ["open", "reached"]],

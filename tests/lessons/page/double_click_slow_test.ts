@@ -4,11 +4,11 @@
 
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
-import type { Lesson, LessonStep } from "#core/teaching/lessons/course/lesson.ts";
 import { LESSON_END, lessonHash } from "#web/addresses/lessons.ts";
 import { readCourse } from "#lessons/course.ts";
 import { pageWalk } from "../../support/in_process.ts";
 import { IS_LONG_FORM } from "../../support/long_form.ts";
+import { newControlFilter } from "./control_kinds.ts";
 
 /** The buttons that are made for repeated presses, such as one more member, or one move back. */
 const REPEATED = /^(undo|show|Move (up|down)|Add a|Remove a)/;
@@ -71,38 +71,15 @@ async function pressEach(page: Page, isHere: () => boolean): Promise<number> {
   return pressed.size;
 }
 
-/** The lessons share their controls, so the short form takes only the steps that bring a new kind. */
-function controlKindsOf(step: LessonStep, { steps, sizes, slug }: Lesson): readonly string[] {
-  const { board, predictions, goals, moves, optional, texts } = step;
-  const parts = {
-    goals: goals.length,
-    moves,
-    optional,
-    machines: /^machine /m.test(step.setUp),
-    sideBySide: sizes.length,
-    ownDesign: slug === "27-your-cluster",
-    realMembers: slug === "real-thing",
-    hint: texts.en.hint.length,
-    isLast: step === steps.at(-1),
-  };
-  return [
-    `board ${board?.kind}`,
-    ...predictions.map(({ kind }) => `prediction ${kind}`),
-    ...Object.entries(parts).filter(([, isThere]) => isThere).map(([name]) => name),
-  ];
-}
-
 pageWalk("a double click on a button of a lesson does one thing", 1, async ({ page, url }) => {
   let count = 0, conclusionCount = 0;
-  const seenKinds = new Set<string>();
+  const hasNewControl = newControlFilter();
   for (const lesson of readCourse().lessons) {
     for (const step of lesson.steps) {
       const { id } = step;
       // This step's button reloads the page, so second_click_e2e_test.ts clicks it in a browser.
       if (id === "tab") continue;
-      const kinds = controlKindsOf(step, lesson);
-      if (!IS_LONG_FORM && kinds.every((kind) => seenKinds.has(kind))) continue;
-      for (const kind of kinds) seenKinds.add(kind);
+      if (!IS_LONG_FORM && !hasNewControl(step, lesson)) continue;
       const address = url + lessonHash(lesson, id);
       await page.goto(address);
       await page.waitForSelector(`[data-lesson="${lesson.slug}"][data-step="${id}"]`);

@@ -1,11 +1,12 @@
 /// <reference lib="dom" />
-// A reader takes every lesson with the Enter key, and listens.
+// A reader takes the lessons with the Enter key, and listens.
 
 import assert from "node:assert/strict";
 import { asExample } from "#core/teaching/lessons/course/own_design.ts";
 import { readCourse } from "#lessons/course.ts";
 import { lessonHash } from "#web/addresses/lessons.ts";
 import { withFullStop } from "#web/kit/announcer.ts";
+import { newControlFilter } from "../../lessons/page/control_kinds.ts";
 import { listen } from "../../support/announcements.ts";
 import { pageWalk } from "../../support/in_process.ts";
 import { IS_LONG_FORM } from "../../support/long_form.ts";
@@ -26,7 +27,10 @@ const QUIET_MS = 1_500;
 /** These need a reload, or members outside the page. */
 const LEFT_OUT = /-crash$|^real-thing$/;
 
-const lessons = readCourse().lessons.filter(({ slug }) => !LEFT_OUT.test(slug));
+const hasNewControl = newControlFilter();
+const lessons = readCourse().lessons.filter(({ slug }) => !LEFT_OUT.test(slug)).filter((lesson) =>
+  IS_LONG_FORM || lesson.steps.filter((step) => hasNewControl(step, lesson)).length > 0
+);
 
 for (const [turn, language] of ["en", "zh"].entries()) {
   // The short form takes each lesson in one language, in turns.

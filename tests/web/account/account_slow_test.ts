@@ -9,7 +9,7 @@ import { IS_LONG_FORM } from "../../support/long_form.ts";
 import { SimulatedTab } from "../../support/simulated_tab/tab.ts";
 
 /** In the run of seed 83, candidates of one term have different configurations. */
-const SEEDS = IS_LONG_FORM ? Array.from({ length: 120 }, (_, at) => at + 1) : [1, 2, 3, 83];
+const SEEDS = IS_LONG_FORM ? Array.from({ length: 120 }, (_, at) => at + 1) : [2, 83];
 
 for (const seed of SEEDS) {
   Deno.test(`the account of a simulated cluster agrees with its clients, disks and members, seed ${seed}`, async () => {

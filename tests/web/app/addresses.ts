@@ -76,25 +76,22 @@ export const BROKEN = [
   `#/possible?logs=${"1/".repeat(7)}1`,
 ];
 
-/** Each has one mistake. */
-export function brokenFrom(address: string): string[] {
+/** Each has one mistake. Those in one group are found by the same code. */
+export function brokenFrom(address: string): string[][] {
   const [path, search = ""] = address.split("?") as [string, string?];
   const pairs = search.split("&").filter(Boolean).map((pair) => pair.split(/=(.*)/, 2) as [string, string]);
   const withPairs = (changed: readonly (readonly string[])[], where = path) =>
     `${where}?${changed.map((pair) => pair.join("=")).join("&")}`;
-  const withWrongValue = pairs.flatMap(([name], at) => {
-    return wrongValuesOf(name).map((value) => withPairs(pairs.with(at, [name, value])));
-  });
+  const withWrongValue = pairs.map(([name], at) =>
+    wrongValuesOf(name).map((value) => withPairs(pairs.with(at, [name, value])))
+  );
   const misspelt = pairs.slice(0, 1).map(([name, value]) => withPairs(pairs.with(0, [`${name}z`, value])));
   const repeated = pairs.slice(0, 1).map((pair) => withPairs([...pairs, pair]));
   return [
     ...withWrongValue,
-    ...misspelt,
-    ...repeated,
-    withPairs([...pairs, ["constructor", "5"]]),
-    withPairs(pairs, `${path}zz`),
-    withPairs(pairs, `${path.replace(/\/$/, "")}/zz`),
-    withPairs(pairs, `${path.replace(/\/$/, "")}/zz/zz`),
+    [...misspelt, ...repeated, withPairs([...pairs, ["constructor", "5"]])],
+    [withPairs(pairs, `${path}zz`)],
+    ["/zz", "/zz/zz"].map((more) => withPairs(pairs, path.replace(/\/$/, "") + more)),
   ];
 }
 

@@ -54,13 +54,13 @@ for (const pageName of PAGE_NAMES) {
       }
     };
 
-    for (const address of WORKING.filter(isOwn)) {
+    for (const [turn, address] of WORKING.filter(isOwn).entries()) {
       // A working address may have warnings of its own, such as about its cluster.
       const usual = await messagesAt(page, url + address);
       assert.deepEqual(await complaintsOf(page), [], address);
       const tracked = `${address}${address.includes("?") ? "&" : "?"}utm_source=mail&fbclid=1&lang=en`;
-      assert.deepEqual(await messagesAt(page, url + tracked), usual, tracked);
-      for (const broken of brokenFrom(address)) await visit(broken, usual);
+      if (IS_LONG_FORM || turn === 0) assert.deepEqual(await messagesAt(page, url + tracked), usual, tracked);
+      for (const broken of inTurns(brokenFrom(address), turn)) await visit(broken, usual);
     }
     for (const broken of BROKEN.filter(isOwn)) await visit(broken, []);
 
@@ -126,14 +126,19 @@ pageWalk("every address with parameters in the manual and the lessons works", 1,
   }
 });
 
+/** The short form takes one of each group. */
+function inTurns(groups: readonly string[][], turn: number): string[] {
+  return groups.flatMap((group, at) => IS_LONG_FORM ? group : group[(turn + at) % group.length]!);
+}
+
 async function complaintsOf(page: Page): Promise<string[]> {
   const ignored = await page.getByText("so it is ignored").allInnerTexts();
   return [...ignored, ...await page.locator("[role=alert], [data-notice], [data-no-answer]").allInnerTexts()];
 }
 
 async function messagesAt(page: Page, address: string): Promise<string[]> {
-  // A notice stays until another page opens.
-  await page.goto(address.replace(/#.*/, "#/learn/explain"));
+  // A notice stays until another page opens. These two have the least to draw.
+  await page.goto(address.replace(/#.*/, address.includes("#/logs") ? "#/will-it-start" : "#/logs"));
   await page.locator("[data-notice]").waitFor({ state: "detached" });
   await page.goto(address);
   await page.waitForFunction(() => document.querySelector("[data-navigating]") === null);

@@ -10,7 +10,7 @@ import { SimulatedTab } from "../../support/simulated_tab/tab.ts";
 
 Deno.test("no frame shows an effect before its cause, in the present or the past", async () => {
   const seen = { frames: 0, terms: new Set<number>(), commitMax: 0 };
-  for (let seed = 1; seed <= (IS_LONG_FORM ? 300 : 12); seed++) {
+  for (let seed = 1; seed <= (IS_LONG_FORM ? 300 : 6); seed++) {
     await search(seed, (frame) => {
       assert.deepEqual(impossibilities(frame), [], `seed ${seed}, ${frame.past ? "past" : "present"}`);
       seen.frames += 1;

@@ -7,7 +7,7 @@ import { runMonkey } from "./monkey.ts";
 
 /** The short form visits a lesson, live members, Sizing, a large cluster and a small page. */
 const SEEDS = IS_LONG_FORM ? Array.from({ length: 50 }, (_, at) => at + 1) : [2, 3, 4, 6, 8];
-const stepCount = IS_LONG_FORM ? 200 : 25;
+const stepCount = IS_LONG_FORM ? 200 : 15;
 
 for (const seed of SEEDS) {
   browserTest(
@@ -22,7 +22,7 @@ for (const seed of SEEDS) {
 }
 
 browserTest("a seed repeats its visit", "blank", async ({ url }) => {
-  const visit = { seed: 1, stepCount: IS_LONG_FORM ? 60 : 20 };
+  const visit = { seed: 1, stepCount: IS_LONG_FORM ? 60 : 10 };
   const first = await runMonkey(url, visit);
 
   const second = await runMonkey(url, visit);

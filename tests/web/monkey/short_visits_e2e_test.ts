@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { browserTest } from "../../support/browser.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 import { runMonkey } from "./monkey.ts";
 import { SCREENS } from "./steps.ts";
 
@@ -21,7 +22,7 @@ for (const [at, visit] of VISITS.entries()) {
       const { faults } = await runMonkey(test.url, {
         ...visit,
         seed: at + 1,
-        stepCount: 30,
+        stepCount: IS_LONG_FORM ? 60 : 15,
         isSettled: true,
       });
 
