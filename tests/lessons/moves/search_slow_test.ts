@@ -6,14 +6,14 @@ import { GOALS, PlayedGoal } from "./played_goal.ts";
 import { obeyHints, search, takeJudged } from "./search.ts";
 import { IS_LONG_FORM } from "../../support/long_form.ts";
 
-/** How many moves the search makes, and the stages at which they can end. */
+/** How many moves the search makes, and the stages at which they can end. The hints then lead on to the end. */
 const SEARCHES = {
   "commit/lose": [IS_LONG_FORM ? 3 : 2, ["open", "outOfReach", "reached"]],
   "commit/keep": [IS_LONG_FORM ? 3 : 2, ["open"]],
   "stale-leader/two": [3, ["open", "reached"]],
   "tolerance/stairs": [7, ["open", "reached"]],
   "two-sites/larger": [4, ["open", "reached"]],
-  "no-leader/only": [4, ["open", "reached"]],
+  "no-leader/only": IS_LONG_FORM ? [4, ["open", "reached"]] : [2, ["open"]],
   "longest-outage/only": [2, ["open", "reached"]],
 };
 const WALK_COUNT = IS_LONG_FORM ? 8 : 2;
