@@ -4,7 +4,6 @@
 
 import assert from "node:assert/strict";
 import { browserTest } from "#tests/support/browser.ts";
-import { expect } from "#tests/support/shown.ts";
 
 declare const codeHarness: typeof import("./harness.ts").codeHarness;
 
@@ -26,23 +25,5 @@ browserTest(
     assert.equal(broken, "oneLeaderPerTerm");
     assert(endless!.kind === "fails");
     assert.equal(endless.reason, "endless");
-  },
-);
-
-browserTest(
-  "a long list of passed tests does not push the top bar out of the window",
-  "blank",
-  async ({ page, url }) => {
-    const solution = new URL("../content/whole/answers/figure-2.js", import.meta.url);
-    await page.setViewportSize({ width: 1280, height: 800 });
-    await page.goto(`${url}#/write/raft/2`);
-    await page.locator(".cm-content").click();
-    await page.keyboard.press("Control+A");
-    await page.keyboard.insertText(await Deno.readTextFile(solution));
-
-    await page.keyboard.press("Control+Enter");
-
-    await expect(page.locator("[data-answer=held]")).toBeInViewport({ timeout: 60_000 });
-    assert.equal((await page.locator(".top-bar").boundingBox()).y, 0);
   },
 );

@@ -151,6 +151,9 @@ browserTest(
     await page.keyboard.insertText(await Deno.readTextFile(solution));
     await page.keyboard.press("Control+Enter");
     await page.locator("[data-answer=held]").waitFor();
+    // The long list of passed tests does not push the top bar out of the window.
+    await expect(page.locator("[data-answer=held]")).toBeInViewport();
+    assert.equal((await page.locator(".top-bar").boundingBox())!.y, 0);
     await page.locator("[data-test=minority][data-state=held]").waitFor();
     assert.deepEqual(await faultsOf(page), []);
 
