@@ -21,11 +21,11 @@ export interface PoolState {
 }
 
 /**
- * The number of slots for mostly idle jobs. A browser takes two, and any other job one. More slots would make
- * pages and members respond late.
+ * The number of slots for mostly idle jobs. A browser takes two, and any other job one. Pages and members use
+ * processor time for as long as their test lasts, so more slots would add to the work, and make them respond late.
  */
 export function slotCount(cores: number): number {
-  return cores + Math.min(cores, 4) + 1;
+  return cores + Math.min(cores, 4);
 }
 
 export function nextJob({ queue, ready, running, cores, load }: PoolState): Job | undefined {

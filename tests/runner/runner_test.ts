@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { existsSync, readdirSync } from "node:fs";
+import recorded from "./durations.json" with { type: "json" };
 import { jobsOf } from "./jobs.ts";
 import { nextJob } from "./next_job.ts";
 import { opensPages, runsPage, select, tierOf } from "./selection.ts";
@@ -13,6 +14,10 @@ Deno.test("every test file but the soak tests is either quick or in the gate", (
   const files = ALL_FILES.map(({ path }) => path).filter((path) => /(?<!_soak)_test\.ts$/.test(path));
 
   assert.deepEqual([...filesOf(), ...filesOf("gate")].sort(), files.sort());
+});
+
+Deno.test("every slow or end-to-end file has been timed (./flotilla test FILE --record)", () => {
+  assert.deepEqual(filesOf("slow", "e2e").filter((file) => !(file in recorded)), []);
 });
 
 Deno.test("a feature runs its page tests, including those that the quick tier leaves to the gate", () => {
@@ -78,15 +83,15 @@ function nextOnTwoCores(running, queue, { ready = queue, load = 0 } = {}) {
 Deno.test("small jobs leave slots free for a browser job that is ready", () => {
   const queue = [MEMBERS, BROWSER];
 
-  assert.equal(nextOnTwoCores([MEMBERS, MEMBERS, MEMBERS, MEMBERS], queue), undefined);
-  assert.equal(nextOnTwoCores([MEMBERS, MEMBERS, MEMBERS], queue), "browser");
-  assert.equal(nextOnTwoCores([BROWSER, MEMBERS, MEMBERS, SEARCH], queue), undefined);
-  assert.equal(nextOnTwoCores([BROWSER, BROWSER, SEARCH], queue), "members");
-  assert.equal(nextOnTwoCores([MEMBERS, MEMBERS, MEMBERS, MEMBERS], queue, { ready: [MEMBERS] }), "members");
+  assert.equal(nextOnTwoCores([MEMBERS, MEMBERS, MEMBERS], queue), undefined);
+  assert.equal(nextOnTwoCores([MEMBERS, MEMBERS], queue), "browser");
+  assert.equal(nextOnTwoCores([BROWSER, MEMBERS, SEARCH], queue), undefined);
+  assert.equal(nextOnTwoCores([BROWSER, BROWSER, SEARCH], queue), undefined);
+  assert.equal(nextOnTwoCores([MEMBERS, MEMBERS, MEMBERS], queue, { ready: [MEMBERS] }), "members");
 });
 
 Deno.test("search jobs use one core while mostly idle jobs run, and all cores afterwards", () => {
-  assert.equal(nextOnTwoCores([BROWSER, BROWSER, MEMBERS], [BROWSER, SEARCH]), "search");
+  assert.equal(nextOnTwoCores([BROWSER, BROWSER], [BROWSER, SEARCH]), "search");
   assert.equal(nextOnTwoCores([BROWSER, BROWSER, SEARCH], [BROWSER, SEARCH]), undefined);
   assert.equal(nextOnTwoCores([BROWSER, SEARCH], [SEARCH]), "search");
   assert.equal(nextOnTwoCores([SEARCH, SEARCH], [SEARCH]), undefined);
@@ -95,7 +100,7 @@ Deno.test("search jobs use one core while mostly idle jobs run, and all cores af
 Deno.test("a third browser starts only when no search jobs remain and a core is idle", () => {
   assert.equal(nextOnTwoCores([BROWSER, BROWSER], [BROWSER], { load: 2 }), undefined);
   assert.equal(nextOnTwoCores([BROWSER, BROWSER, SEARCH], [BROWSER]), undefined);
-  assert.equal(nextOnTwoCores([BROWSER, BROWSER, MEMBERS], [BROWSER]), "browser");
+  assert.equal(nextOnTwoCores([BROWSER, BROWSER], [BROWSER]), "browser");
   assert.equal(nextOnTwoCores([BROWSER, BROWSER, BROWSER], [BROWSER]), undefined);
 });
 
