@@ -14,7 +14,7 @@ const SEARCHES = {
   "tolerance/stairs": [7, ["open", "reached"]],
   "two-sites/larger": [4, ["open", "reached"]],
   "no-leader/only": IS_LONG_FORM ? [4, ["open", "reached"]] : [2, ["open"]],
-  "longest-outage/only": [2, ["open", "reached"]],
+  "longest-outage/only": [IS_LONG_FORM ? 2 : 1, ["open", "reached"]],
 };
 const WALK_COUNT = IS_LONG_FORM ? 8 : 2;
 const WALK_LENGTH = 25;

@@ -98,6 +98,7 @@ function checkRun(seed: number, checked: Set<string>, troubles: readonly ((scene
   wire.run = run;
   for (const id of run.sim.ids) wire.read(id);
   const known = new Map<number, Line["outcome"]>(), past = new Map<number, unknown>();
+  const picture = new SimPicture();
   const pass = (ms: number) => {
     for (const endMs = run.nowMs + ms; run.nowMs < endMs;) {
       wire.step();
@@ -109,7 +110,7 @@ function checkRun(seed: number, checked: Set<string>, troubles: readonly ((scene
       if (run.nowMs % 37 !== 0) continue;
       builder.passTo(run.nowMs);
       past.set(run.nowMs, stormAt(builder.account.storms, Infinity));
-      const frame = new SimPicture().of(run, { events: [], clock: CLOCK });
+      const frame = picture.of(run, { events: [], clock: CLOCK });
       explained(`seed ${seed} at ${run.nowMs} ms`, () => oracle.checkDots(frame));
     }
   };

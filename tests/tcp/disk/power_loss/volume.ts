@@ -55,7 +55,7 @@ export class VolumeDirectory {
   #unsynced: Change[] = [];
 
   get entries(): ReadonlyMap<string, VolumeNode> {
-    return this.#with(this.#unsynced);
+    return this.#unsynced.length === 0 ? this.#synced : this.#with(this.#unsynced);
   }
 
   change(change: Change): void {
