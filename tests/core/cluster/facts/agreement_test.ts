@@ -1,7 +1,7 @@
 // What the page says of leaders, quorums and elections is what the cluster does.
 
 import assert from "node:assert/strict";
-import { IS_LONG_FORM } from "../../../support/long_form.ts";
+import { IS_LONG_FORM } from "#tests/support/long_form.ts";
 import { checkAgreement, type Checked } from "./agreement.ts";
 
 Deno.test("the headline, the timeline, the account, lessons and questions agree with what a cluster does", () => {
