@@ -14,6 +14,7 @@ import { baseMemberFlags, type Bench, withBench } from "../support/tools.ts";
 import { Terminal } from "./terminal.ts";
 
 const NAMES = [1, 2, 3, 4, 5].map((number) => `infra${number}`);
+const ROUND_COUNT = IS_LONG_FORM ? 25 : 1;
 const PROMISE =
   /A write there (?<outcome>succeeds|times out)(?<later>, once)?.*\n.*?(?:--endpoints=(?<endpoints>\S+))? put/g;
 /** The middle side has three running voters, and is joined only through a stopped member. */
@@ -115,8 +116,10 @@ for (const [at, [way, start]] of Object.entries(STARTS).entries()) {
   Deno.test(`with members started by ${way}, every promised write ends as promised`, () =>
     withBench(async (bench) => {
       const run = await start(bench), random = new Prng(at + 1), tried: string[] = [];
-      const length = IS_LONG_FORM ? 25 : way === "cluster start" ? 1 : 0;
-      const rounds = [THROUGH_A_STOPPED_MEMBER, ...Array.from({ length }, () => randomFaults(random))];
+      const rounds = [
+        THROUGH_A_STOPPED_MEMBER,
+        ...Array.from({ length: ROUND_COUNT }, () => randomFaults(random)),
+      ];
 
       for (const faults of rounds) {
         await run("wait");

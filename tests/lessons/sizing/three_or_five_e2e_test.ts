@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { readCourse } from "#lessons/course.ts";
 import { browserTest } from "../../support/browser.ts";
-import { IS_LONG_FORM } from "../../support/long_form.ts";
 import { assertShown } from "../../support/shown.ts";
 import { completeLesson, SCREENS, waitOutDoubleTap } from "../playthrough/reader.ts";
 
@@ -26,7 +25,7 @@ const ROUTE = {
   },
 };
 
-for (const [language, words] of Object.entries(ROUTE).slice(0, IS_LONG_FORM ? undefined : 1)) {
+for (const [language, words] of Object.entries(ROUTE)) {
   browserTest(
     `on a phone, the figures agree from the front page to Sizing: ${language}`,
     { ...SCREENS.phone, reducedMotion: "reduce" },
