@@ -32,7 +32,7 @@ browserTest("the focus is visible at every stop of the main pages", "blank", asy
   for (const [turn, [address, part]] of Object.entries(PAGES).entries()) {
     await page.goto(`${url}#/${address}`);
     for (const [at, size] of SIZES.entries()) {
-      // At 200%, bars cover most. At 100%, the short form takes the pages whose columns differ there.
+      // Bars hide the most at 200%. At 100%, the short form checks only pages with another column layout.
       if (!IS_LONG_FORM && at === 0 && !/^run|crash$|^lab/.test(address)) continue;
       await page.setViewportSize(size);
       await page.evaluate(() => new Promise(requestAnimationFrame));
