@@ -70,7 +70,9 @@ export class ExternalCluster implements Cluster {
     this.#pausedReports = [...this.#pausedReports, ...this.#reports]
       .filter(({ id, url }) => shareUrl([url], this.pausedUrls) && !found.some((one) => one.id === id));
     this.#reports = found;
-    this.list = found.toSorted((a, b) => b.term - a.term)[0]?.members ?? this.list;
+    // A follower applies a change of the list after its leader.
+    const leads = ({ id, leader }: ListenerReport) => Number(id === leader);
+    this.list = found.toSorted((a, b) => b.term - a.term || leads(b) - leads(a))[0]?.members ?? this.list;
   }
 
   /** A member counts as running if it answers here, or is connected to one that does. */

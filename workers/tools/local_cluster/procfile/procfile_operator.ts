@@ -37,6 +37,8 @@ export class ProcfileOperator extends ClusterOperator {
   #list: readonly MemberInfo[] = [];
   #answers: readonly RaftStatus[] = [];
   #refreshCount = 0;
+  /** The number of the refresh that the status is from. Refreshes overlap, and can end in any order. */
+  #shownRefresh = 0;
 
   constructor(runner: ClusterRunner, processes: readonly EtcdProcess[]) {
     const unknown = { peerUrl: "", dataDir: "", isLearner: false, isFounder: true, relay: null };
@@ -108,7 +110,8 @@ export class ProcfileOperator extends ClusterOperator {
     const sources = answered.some(isListed) ? answered.filter(isListed) : answered;
     const source = sources.toSorted((a, b) => b.applied - a.applied)[0]?.server;
     const list = source && await memberListAt(source);
-    if (count === this.#refreshCount || this.#list.length === 0) {
+    if (count > this.#shownRefresh || this.#list.length === 0) {
+      this.#shownRefresh = Math.max(count, this.#shownRefresh);
       if (list?.length) this.#list = list;
       this.#answers = [...own, ...others].filter((one) => typeof one !== "string").filter(isListed);
     }

@@ -34,6 +34,8 @@ export async function performOnMembers(
     await waitForLeader(cluster, options);
     return isJson ? jsonLines(cluster.status) : [leaderLine(cluster.status)];
   }
+  // Without relays, a member can join at any time, and would keep its links.
+  if (LINK_VERBS.includes(verb!) && !cluster.status.hasRelays) await cluster.refresh();
   await refreshForNames(cluster, names, options);
   const before = cluster.status;
   await cluster.act(commandsOf(before, words), options);
