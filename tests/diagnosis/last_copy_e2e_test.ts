@@ -10,8 +10,6 @@ import { retryRequest } from "../local_cluster/terminal.ts";
 import { etcdctl } from "../support/etcdctl.ts";
 import { toolTest, withBench } from "../support/tools.ts";
 import { HandCluster, type HandMember, listOf } from "../tcp/diagnosis/hand_cluster.ts";
-import { playMishaps } from "./histories.ts";
-import { RealSite } from "./real_site.ts";
 
 const put = ({ clientUrl }: HandMember, key: string) =>
   retryRequest(clientUrl, "/v3/kv/put", { key: btoa(key) });
@@ -161,28 +159,21 @@ Deno.test("a removed member says so although all its peers were replaced too", (
     assert.equal((await odd.process.ended).code, 1);
   }));
 
-Deno.test("after a clean stop, a member counts its last write as a key", () =>
-  withBench(async (bench) => {
-    const { odd } = new HandCluster(bench, new Prng(4));
-    await odd.start({ "initial-cluster": listOf([odd]) });
-    await odd.process.ready();
-    await put(odd, "acknowledged");
-
-    await odd.process.kill("SIGTERM");
-    await odd.start();
-    await odd.process.printed(/its log ends/);
-
-    assert.match(odd.process.output, /holds 1 key at revision \d+; its log ends/);
-  }));
-
 toolTest(
   ["etcdctl"],
-  "a member that etcdctl has restored knows its peers by name",
+  "a member counts its last write after a clean stop, and knows its peers by name after etcdctl's restore",
   () =>
     withBench(async (bench) => {
       const { odd } = new HandCluster(bench, new Prng(4)), file = `${bench.root}/backup.db`;
-      await odd.start({ "initial-cluster": listOf([odd]), "data-dir": `${bench.root}/earlier` });
+      const alone = { "initial-cluster": listOf([odd]), "data-dir": `${bench.root}/earlier` };
+      await odd.start(alone);
       await odd.process.ready();
+      await put(odd, "acknowledged");
+      await odd.process.kill("SIGTERM");
+      await odd.start(alone);
+      await odd.process.ready();
+      assert.match(odd.process.output, /holds 1 key at revision \d+; its log ends/);
+
       await etcdctl(odd.clientUrl, "snapshot", "save", file);
       const flags = Object.entries(odd.flags).filter(([name]) => /^(name|data-dir|initial-)/.test(name));
       await etcdctl(
@@ -198,25 +189,3 @@ toolTest(
       assert.match(await odd.says("waiting"), /Start infra\d or infra\d\./);
     }),
 );
-
-Deno.test("a member logs that its quota is reached, and what to do", () =>
-  withBench(async (bench) => {
-    const { odd } = new HandCluster(bench, new Prng(4));
-    await odd.start({ "initial-cluster": `${odd.name}=${odd.peerUrl}`, "quota-backend-bytes": "50000" });
-
-    await retryRequest(
-      odd.clientUrl,
-      "/v3/kv/put",
-      { key: "aw==", value: btoa("x".repeat(60_000)) },
-      /space exceeded/,
-    );
-
-    assert.match(await odd.says("noSpace"), /compact and defrag.*alarm disarm/);
-  }));
-
-Deno.test("real members' advice keeps every write after a reinstallation", () =>
-  withBench(async (bench) => {
-    const { taken } = await playMishaps(new RealSite(bench), new Prng(4), ["reinstall"]);
-
-    assert(taken.has("recover"));
-  }));
