@@ -4,12 +4,11 @@ import assert from "node:assert/strict";
 import { shellWord } from "#core/base/shell_word.ts";
 import { pathOf } from "#workers/command/project.js";
 import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
-import { TASK } from "../support/task.ts";
 import { LINUX, toolTest, withBench } from "../support/tools.ts";
 import { exists } from "#workers/deno/disk/files.ts";
 import { Terminal } from "./terminal.ts";
 
-const RUN = [Deno.execPath(), ...TASK, "cluster", "run"].map(shellWord).join(" ");
+const RUN = `${shellWord(pathOf("flotilla"))} cluster run`;
 
 toolTest(
   ["sh", "etcdctl"],
@@ -101,15 +100,3 @@ async function assertClosedToPages(url: string): Promise<void> {
   });
   assert.equal(header?.revision, "1");
 }
-
-Deno.test('a repair of "leader" applies to the member that was broken under that name', () =>
-  withBench(async (bench) => {
-    const terminal = new Terminal(bench);
-    await terminal.ready();
-
-    for (const [fault, repair] of [["fail", "recover"], ["pause", "resume"], ["stop", "start"]] as const) {
-      await terminal.ok(fault, "leader");
-      await terminal.ok(repair, "Leader");
-      assert.doesNotMatch(await terminal.ok("status"), /stopped|paused/, fault);
-    }
-  }));

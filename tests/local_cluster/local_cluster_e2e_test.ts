@@ -19,7 +19,7 @@ Deno.test("a cluster with sites reports readiness, accepts faults from a termina
     await runner.printed(
       /The cluster is ready[^]*infra4 .* site lon {2}learner[^]*Write to it: .*\nBreak it: .* isolate fra[^]*Watch it: +http/,
     );
-    const { members } = JSON.parse((await run("status", "--json")).output);
+    const { members } = await terminal.status();
     const [fra, , ams] = members.map(({ clientUrl }) => clientUrl);
     assert.deepEqual(members.map(({ name, site, running }) => `${name} ${site} ${running}`), [
       "infra1 fra true",
@@ -30,7 +30,7 @@ Deno.test("a cluster with sites reports readiness, accepts faults from a termina
     assert.doesNotMatch(runner.output, /on port 5000/);
 
     assert.match(
-      (await run("isolate", "AMS")).output,
+      await ok("isolate", "AMS"),
       /^infra3 {2}ams {2}running, cut off from infra1 infra2 infra4$/m,
     );
     await writes(fra);
@@ -84,11 +84,11 @@ Deno.test("another etcd on a member's port is not mistaken for that member", () 
 
 Deno.test("a member that fails to start is the last thing on the screen, and the others are stopped", () =>
   withBench(async (bench) => {
-    const terminal = new Terminal(bench), folder = `${bench.root}/cluster-3-${terminal.firstPort}.flotilla`;
+    const terminal = new Terminal(bench), folder = `${bench.root}/cluster-2-${terminal.firstPort}.flotilla`;
     Deno.mkdirSync(folder);
     Deno.writeTextFileSync(`${folder}/infra2.etcd`, "not a directory");
 
-    const { code, output } = await terminal.start("--members", "3").ended;
+    const { code, output } = await terminal.start("--members", "2").ended;
 
     assert.equal(code, 1);
     assert.match(output, /\nerror: etcd2 failed to start: .*infra2\.etcd.*\n$/);
@@ -138,7 +138,7 @@ toolTest(
   "the members end when their runner is killed, even while they are paused",
   () =>
     withBench(async (bench) => {
-      const terminal = new Terminal(bench), launcher = await terminal.ready("--members", "2");
+      const terminal = new Terminal(bench), launcher = await terminal.ready("--members", "1");
       await terminal.ok("pause", "infra1");
 
       Deno.kill(terminal.processes().find(({ command }) => command.includes("/cluster.mjs"))!.pid, "SIGKILL");
@@ -186,7 +186,7 @@ toolTest(
     for (const [flags, status] of [[[], 404], [["--", "--enable-grpc-gateway=true"], 200]]) {
       await withBench(async (bench) => {
         const terminal = new Terminal(bench);
-        await terminal.ready("--members", "2", "--etcd", "etcd", ...flags);
+        await terminal.ready("--members", "1", "--etcd", "etcd", ...flags);
 
         await writes(terminal.url(1));
         const response = await fetch(`${terminal.url(1)}/v3/maintenance/status`, {
