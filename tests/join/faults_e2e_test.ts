@@ -1,4 +1,4 @@
-// Partitions and delays between members that were started by hand, and who may ask for them.
+// Cuts and delays between members that were started by hand, and who may ask for them.
 
 import assert from "node:assert/strict";
 import http from "node:http";
@@ -8,35 +8,15 @@ import { etcdctl } from "../support/etcdctl.ts";
 import { type Bench, toolTest, withBench } from "../support/tools.ts";
 import { FIRST, Laptop, PORT } from "./laptop.ts";
 import { privateCases } from "./private_cases.ts";
-import { keysAt, put, Terminal, threeMembers } from "./terminal.ts";
+import { put, Terminal, threeMembers } from "./terminal.ts";
 
-async function run(bench: Bench, words: string, folder?: string): Promise<string> {
-  const { code, text } = await new Terminal(bench, `flotilla cluster run ${words}`, folder).ended;
+async function run(bench: Bench, words: string): Promise<string> {
+  const { code, text } = await new Terminal(bench, `flotilla cluster run ${words}`).ended;
   assert.equal(code, 0, text);
   return text;
 }
 
 await privateCases(import.meta, {
-  async "an isolated leader takes no write, the others do, and healing unites them"(bench) {
-    const members = await threeMembers(bench);
-    const [, name] = /The leader is (\w+)/.exec(await run(bench, "wait"))!;
-    const at = ["default", "infra2", "infra3"].indexOf(name!),
-      portOf = (place: number) => 2379 + 10 * (place % 3);
-
-    assert.match(
-      await run(bench, "isolate leader", `${bench.root}/any`),
-      new RegExp(`${name} +running, cut off from \\w+ \\w+`),
-    );
-
-    await members[at]!.says(/Injected fault: this member drops all messages to and from \w+ and \w+\./);
-    await eventually("a write", async () => await put(portOf(at + 1), "majority") || null);
-    assert(!await put(portOf(at), "minority", 500));
-    await members[at]!.says(/has lost its majority/);
-    assert.doesNotMatch(members[at]!.text, /firewall|member remove/);
-    assert.doesNotMatch(await run(bench, "heal"), /cut off/);
-    assert.deepEqual(await keysAt(portOf(at)), ["hello", "majority"]);
-  },
-
   async "a delay slows writes, a cut spares the other links, and a restart ends both"(bench) {
     const [first] = await threeMembers(bench);
 

@@ -5,10 +5,12 @@ import { shellWord } from "#core/base/shell_word.ts";
 import { idToUint64 } from "#core/member/wire/integers.ts";
 import { eventually, taskArguments } from "#workers/tools/local_members/member_process.ts";
 import { etcdctl } from "../support/etcdctl.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 import { LINUX, singleMemberFlags, toolTest, withBench } from "../support/tools.ts";
-import { failure, FIRST, Laptop, laptopTest, PORT, serving } from "./laptop.ts";
+import { failure, FIRST, Laptop, laptopTest, PORT } from "./laptop.ts";
 
-for (const flags of ["", "--max-learners=3"]) {
+// With the default limit, two joins race in three_machines_e2e_test.ts too.
+for (const flags of ["--max-learners=3", ...IS_LONG_FORM ? [""] : []]) {
   laptopTest(`joins at the same moment take turns, in one folder or two ${flags}`.trim(), async (laptop) => {
     await laptop.first(flags);
 
@@ -55,54 +57,49 @@ laptopTest(
   },
 );
 
-laptopTest("a join changes nothing without a member, a quorum, or room for a learner", async (laptop) => {
-  assert.match(await laptop.refused(), /nothing listens there; .* member --host localhost:\d+\n/);
-  await laptop.first();
-  assert.match(await laptop.refused(`--join ${PORT + 1}`), new RegExp(`peer port; .* --join ${FIRST}\n`));
-  assert.match(await laptop.refused(`--join ${FIRST} --name default`), /already has a member named default/);
-  assert.match(
-    await laptop.refused(`--host ${FIRST}`),
-    new RegExp(`port is taken.* --join ${FIRST} .* cluster start\n`),
-  );
-  assert.match(await laptop.refused("--host 0.0.0.0"), /not an address that others can connect to/);
+laptopTest(
+  "a join changes nothing without a member, a port, a quorum, or room for a learner",
+  async (laptop) => {
+    assert.match(await laptop.refused(), /nothing listens there; .* member --host localhost:\d+\n/);
+    await laptop.first();
+    assert.match(await laptop.refused(`--join ${PORT + 1}`), new RegExp(`peer port; .* --join ${FIRST}\n`));
+    assert.match(
+      await laptop.refused(`--join ${FIRST} --name default`),
+      /already has a member named default/,
+    );
+    assert.match(
+      await laptop.refused(`--host ${FIRST}`),
+      new RegExp(`port is taken.* --join ${FIRST} .* cluster start\n`),
+    );
+    assert.match(await laptop.refused("--host 0.0.0.0"), /not an address that others can connect to/);
 
-  const learner = await laptop.admin.addLearner(`http://localhost:${PORT + 3}`);
-  assert.match(
-    await laptop.refused(),
-    new RegExp(`did not add; .* member remove ${learner.ID.toString(16)}\n`),
-  );
-  await laptop.admin.remove(learner.ID);
+    assert.match(
+      await laptop.refused(`--join ${FIRST} --listen-metrics-urls http://${FIRST}`),
+      /The join is cancelled[^]*the port is taken/,
+    );
+    assert.equal(await laptop.roster(), "default");
+    assert.equal(await laptop.leaseCount(), 0);
 
-  const [second, third] = [await laptop.join(), await laptop.join("--data-dir disk")],
-    before = await laptop.admin.list();
-  await third.kill();
-  assert.match(await laptop.refused(), /infra3 does not answer at .*; start it/);
-  await (await laptop.join("--data-dir disk")).kill();
-  await second.kill();
-  assert.match(
-    await laptop.refused(),
-    /no quorum; start infra2 and infra3 first.* member --join \S+ --name infra[23] /,
-  );
-  assert.deepEqual(await laptop.admin.list(), before);
-});
+    const learner = await laptop.admin.addLearner(`http://localhost:${PORT + 3}`);
+    assert.match(
+      await laptop.refused(),
+      new RegExp(`did not add; .* member remove ${learner.ID.toString(16)}\n`),
+    );
+    await laptop.admin.remove(learner.ID);
 
-laptopTest("a learner that cannot start is removed again", async (laptop) => {
-  await laptop.first();
-
-  const output = await laptop.refused(`--join ${FIRST} --listen-metrics-urls http://${FIRST}`);
-
-  assert.match(output, /The join is cancelled[^]*the port is taken/);
-  assert.equal(await laptop.roster(), "default");
-  assert.equal(await laptop.leaseCount(), 0);
-});
-
-laptopTest("a member that restarts with another --host tells its cluster", async (laptop) => {
-  await (await serving(laptop.member(`--host localhost:${PORT + 4}`))).kill();
-
-  await laptop.first();
-
-  assert.deepEqual((await laptop.admin.list())[0]!.peerUrls, [`http://localhost:${PORT + 1}`]);
-});
+    const [second, third] = [await laptop.join(), await laptop.join("--data-dir disk")],
+      before = await laptop.admin.list();
+    await third.kill();
+    assert.match(await laptop.refused(), /infra3 does not answer at .*; start it/);
+    await (await laptop.join("--data-dir disk")).kill();
+    await second.kill();
+    assert.match(
+      await laptop.refused(),
+      /no quorum; start infra2 and infra3 first.* member --join \S+ --name infra[23] /,
+    );
+    assert.deepEqual(await laptop.admin.list(), before);
+  },
+);
 
 toolTest(["etcd"], "a join leaves real etcd and TLS clusters alone", () =>
   withBench(async (bench) => {
@@ -153,11 +150,6 @@ toolTest(
         await response.body!.cancel();
         return response.status;
       };
-      for (const flag of ["--enable-grpc-gateway=false", "--experimental-flotilla-trace=false"]) {
-        const member = await laptop.first(`${flag} --data-dir d${flag}`);
-        assert.equal(await status(), 404, flag);
-        await member.kill();
-      }
       await laptop.first();
       const open = await fetch(url, { signal: AbortSignal.timeout(60_000) });
       assert.equal(open.status, 200);

@@ -8,6 +8,17 @@ import { eventually, taskArguments } from "#workers/tools/local_members/member_p
 import { privateCases } from "./private_cases.ts";
 import { keysAt, Terminal, threeMembers } from "./terminal.ts";
 
+function remove(name: string, port: number): Promise<true> {
+  const ask = (verb: string, body = {}) =>
+    askMember(`http://127.0.0.1:${port}`, `/v3/cluster/member/${verb}`, body);
+  return eventually(`the removal of ${name}`, async () => {
+    const member = (await ask("list")).members.find((one) => one.name === name);
+    if (member === undefined) return true;
+    await ask("remove", { ID: member.ID });
+    return null;
+  });
+}
+
 await privateCases(import.meta, {
   async "a name resumes its member, and each parting command starts its own"(bench) {
     const members = await threeMembers(bench, "--cors http://localhost:8080");
@@ -27,10 +38,19 @@ await privateCases(import.meta, {
       assert.equal((await fetch(`http://127.0.0.1:${port}/v3/kv/range`, fromPage)).status, 403);
     }
     assert.match((await new Terminal(bench, "flotilla member --name infra2").ended).text, /already running/);
-    await new Terminal(bench, "flotilla member --join localhost:2389").says(
-      /Resuming default from default.etcd/,
-    );
+    const founder = new Terminal(bench, "flotilla member --join localhost:2389");
+    await founder.says(/Resuming default from default.etcd/);
     assert.deepEqual(await keysAt(2379), ["hello"]);
+
+    // No part of a name is laid out as a command.
+    const name = `--name "$(printf '  echo one\\n  echo two')"`;
+    const odd = await new Terminal(bench, `flotilla member --join localhost:2379 --data-dir odd ${name}`)
+      .serving();
+    const from = founder.text.length;
+    await odd.signal("SIGINT");
+    await founder.says(/remove it:/, from);
+    assert.doesNotMatch(founder.text + odd.text, /^ {4}echo|^\s*echo two\s*$/m);
+    await new Terminal(bench, founder.offers().at(-1)!.line).says(/Resuming .* from odd/);
   },
 
   async "advice on starting over names no data of another cluster, running or stopped"(bench) {
@@ -48,20 +68,15 @@ await privateCases(import.meta, {
     await trial.says(/To start over.* here, t2 and trial.joined.etcd\./s);
   },
 
-  async "advice on starting over names removed members, whether they joined or founded the cluster"(bench) {
-    const [first, second] = await threeMembers(bench);
-    const ask = (verb: string, body = {}) =>
-      askMember("http://127.0.0.1:2389", `/v3/cluster/member/${verb}`, body);
-    const remove = (name: string) =>
-      eventually(`the removal of ${name}`, async () => {
-        const member = (await ask("list")).members.find((one) => one.name === name);
-        if (member === undefined) return true;
-        await ask("remove", { ID: member.ID });
-        return null;
-      });
+  async "a removed member gives one calm instruction, and advice on starting over names its data"(bench) {
+    const [first, second, third] = await threeMembers(bench);
     await first.signal("SIGINT");
-    await remove("default");
-    await remove("infra3");
+    await remove("default", 2389);
+    await remove("infra3", 2389);
+
+    const words = (await third.ended).text.split("permanently removed")[1]!;
+    assert.doesNotMatch(words.replace(/\s+/g, " "), /No member answers|last copy/);
+    assert.equal(words.match(/flotilla .*/g)!.length, 1, words);
 
     await second.signal("SIGINT");
 
@@ -125,45 +140,10 @@ await privateCases(import.meta, {
     await plain.says(/serves clients at http:..localhost:2379/);
   },
 
-  async "a stray founder warns, is not counted, and does not stop the last survivor"(bench) {
-    const [first, second, third] = await threeMembers(bench, "", `${bench.root}/third`);
-    await Promise.all([first.signal("SIGINT"), second.signal("SIGINT")]);
-    await third.says(/Start default or infra2/);
-
-    const stray = new Terminal(bench, "flotilla member", third.folder);
-
-    await stray.says(/Another cluster is calling default from http:..localhost:2400/);
-    await third.says(/does not have default's data/);
-    assert.doesNotMatch(third.text, /is back|Recover/);
-    const from = third.text.length;
-    await stray.signal("SIGINT");
-    await third.says(/Start default or infra2[^]*--name infra2\n/, from);
-    const { line, folder } = third.offers(from)[0]!;
-    assert.deepEqual([stray.offers(), folder], [[], null], "the stray's data is not offered");
-    assert.match((await new Terminal(bench, line, `${bench.root}/wrong`).ended).text, /cannot join/);
-    new Terminal(bench, line, first.folder);
-    assert.deepEqual(await keysAt(2399), ["hello"]);
-  },
-
-  async "a removed member gives one instruction, and raises no alarm"(bench) {
-    const [, , third] = await threeMembers(bench), [, id] = await third.says(/member promote (\w+)/);
-
-    const remove = () => new Terminal(bench, `flotilla ctl member remove ${id}`).ended;
-    await eventually("the removal", async () => (await remove()).code === 0 || null);
-
-    const words = (await third.ended).text.split("permanently removed")[1]!;
-    assert.doesNotMatch(words.replace(/\s+/g, " "), /No member answers|last copy/);
-    const commands = words.match(/flotilla .*/g)!;
-    assert.equal(commands.length, 1, words);
-    await new Terminal(bench, commands[0]!).says(/The voters are default, infra2 and infra3/);
-  },
-
   async "a member that belongs is resumed before one that was removed while it was stopped"(bench) {
-    const [first, second, third] = await threeMembers(bench),
-      [, id] = await second.says(/member promote (\w+)/);
+    const [first, second, third] = await threeMembers(bench);
     await second.signal("SIGINT");
-    const remove = () => new Terminal(bench, `flotilla ctl member remove ${id}`).ended;
-    await eventually("the removal", async () => (await remove()).code === 0 || null);
+    for (const port of [2379, 2399]) await remove("infra2", port);
     await Promise.all([first, third].map((one) => one.signal("SIGINT")));
     await new Terminal(bench, "flotilla member").says(/Start infra3/);
 
@@ -179,18 +159,5 @@ await privateCases(import.meta, {
     await new Terminal(bench, "flotilla member --join localhost:2399 --name infra2").says(
       /joins anew[^]*The voters are default, infra2 and infra3/,
     );
-  },
-
-  async "no part of a name is laid out as a command"(bench) {
-    const [first] = await threeMembers(bench);
-    const name = `--name "$(printf '  echo one\\n  echo two')"`;
-    const odd = await new Terminal(bench, `flotilla member --join localhost:2379 --data-dir odd ${name}`)
-      .serving();
-
-    await odd.signal("SIGINT");
-
-    await first.says(/remove it:/);
-    assert.doesNotMatch(first.text + odd.text, /^ {4}echo|^\s*echo two\s*$/m);
-    await new Terminal(bench, first.offers().at(-1)!.line).says(/Resuming .* from odd/);
   },
 });

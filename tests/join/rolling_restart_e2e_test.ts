@@ -21,7 +21,6 @@ import { put, Terminal } from "./terminal.ts";
 const PLACES = [0, 1, 2];
 const ALL_CLEAR = /one\s+member\s+may\s+fail|problem\s+is\s+over/;
 const VALUE_BYTES = 20_000;
-const ROUND_COUNT = IS_LONG_FORM ? 2 : 1;
 const SEED = Number(Deno.env.get("SEED") ?? 1);
 const clientPortOf = (place: number) => 2379 + 10 * place;
 const endpoints = PLACES.map((place) => `127.0.0.1:${clientPortOf(place)}`);
@@ -65,16 +64,16 @@ async function statusText(): Promise<string> {
   return (await performOnMembers(cluster, ["status"], {})).map(({ text }) => text).join("\n");
 }
 
-/** @param signal ends the first member. The later ones are killed. */
-async function restartInTurn(bench: Bench, signal: Deno.Signal, obstacle: Obstacle): Promise<void> {
+/** One restart for each obstacle. The first member gets Ctrl-C, and the later ones are killed. */
+async function restartInTurn(bench: Bench, obstacles: readonly Obstacle[]): Promise<void> {
   const prng = new Prng(SEED);
   const members: Terminal[] = [];
   for (const place of PLACES) members.push(await start(bench, place).serving());
-  const writers = new Writers({ endpoints }, 200);
+  const writers = new Writers({ endpoints }, 500);
   writers.start();
   let down = prng.pick(PLACES);
-  await members[down]!.signal(signal);
-  for (let round = 0; round < ROUND_COUNT; round++) {
+  await members[down]!.signal("SIGINT");
+  for (const obstacle of obstacles) {
     const others = PLACES.filter((place) => place !== down);
     const through = endpoints[others[0]!]!;
     await eventually("a leader", async () => await put(clientPortOf(others[0]!), "ready") || null);
@@ -113,16 +112,10 @@ async function restartInTurn(bench: Bench, signal: Deno.Signal, obstacle: Obstac
 }
 
 await privateCases(import.meta, {
-  async "behind a slow link, a member is catching up until another one may fail"(bench) {
+  async "without room for a snapshot, or behind a slow link, a member is catching up until another one may fail"(
+    bench,
+  ) {
     const line = await startProxies(bench);
-
-    await restartInTurn(bench, "SIGKILL", {
-      raise: (place) => void (line.receiverPort = clientPortOf(place) + 2),
-    });
-  },
-
-  async "without room for a snapshot, a member is catching up until it has room"(bench) {
-    await startProxies(bench);
     const disks = PLACES.map((place) => `${bench.root}/disk${place}`);
     for (const disk of disks) {
       Deno.mkdirSync(disk);
@@ -130,8 +123,10 @@ await privateCases(import.meta, {
       bench.keep({ kill: async () => execFileSync("umount", ["-l", disk]) });
     }
 
-    await restartInTurn(bench, "SIGINT", {
+    const slowLink: Obstacle = { raise: (place) => void (line.receiverPort = clientPortOf(place) + 2) };
+    const fullDisk: Obstacle = {
       async raise(place, through) {
+        line.receiverPort = 0;
         await putMany(through, 1_600);
         const { bavail, bsize } = statfsSync(disks[place]!);
         Deno.writeFileSync(`${disks[place]}/filler`, new Uint8Array(bavail * bsize - 2 ** 20));
@@ -140,6 +135,8 @@ await privateCases(import.meta, {
         await member.says(/no space left[^]*m\d is catching up \(\d+ of \d+ entries\)/);
         Deno.removeSync(`${disks[place]}/filler`);
       },
-    });
+    };
+
+    await restartInTurn(bench, [fullDisk, slowLink, ...IS_LONG_FORM ? [slowLink, fullDisk] : []]);
   },
 });

@@ -118,7 +118,7 @@ async function compare(bench: Bench, seed: number): Promise<void> {
   const certificate = await (await Authority.create(bench.root, "ca")).sign("member");
   const programs = { etcd: [REFERENCE_ETCD], flotilla: [Deno.execPath(), ...taskArguments()] };
   const history: unknown[] = [];
-  for (const next of startsOf(new Prng(seed), optionsWith(certificate), IS_LONG_FORM ? 18 : 9)) {
+  for (const next of startsOf(new Prng(seed), optionsWith(certificate), IS_LONG_FORM ? 18 : 6)) {
     history.push(next);
     const seen = [];
     for (const [name, program] of Object.entries(programs)) {

@@ -3,16 +3,19 @@
 import assert from "node:assert/strict";
 import { recordIn } from "#workers/deno/restart/start_file.ts";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 import type { Bench } from "../support/tools.ts";
 import { privateCases } from "./private_cases.ts";
 import { keysAt, put, Terminal, threeMembers } from "./terminal.ts";
 
 const OLD_ADVICE = /another\s+history|Recover\s+cluster/;
 
-/** It has more keys and a higher term than the README's cluster. */
-async function strayCluster(bench: Bench, joinerCount: number): Promise<Terminal[]> {
+/** It has more keys than the README's cluster, and after three restarts a higher term. */
+async function strayCluster(bench: Bench, joinerCount: number, restartCount: number): Promise<Terminal[]> {
   const start = (line: string) => new Terminal(bench, line, `${bench.root}/elsewhere`).serving();
-  for (let restart = 0; restart < 3; restart++) await (await start("flotilla member")).signal("SIGKILL");
+  for (let restart = 0; restart < restartCount; restart++) {
+    await (await start("flotilla member")).signal("SIGKILL");
+  }
   const members = [await start("flotilla member")];
   for (const key of ["a", "b", "c"]) await eventually("a write", async () => await put(2379, key) || null);
   while (members.length <= joinerCount) {
@@ -27,7 +30,7 @@ await privateCases(import.meta, {
     const [first, second, survivor] = await threeMembers(bench);
     await Promise.all([first.signal("SIGINT"), second.signal("SIGINT")]);
 
-    const strays = await strayCluster(bench, 1);
+    const strays = await strayCluster(bench, 1, 3);
 
     await survivor.says(/Stop default at http:..localhost:2379 and infra2 at http:..localhost:2389,/);
     await strays[0]!.says(/stop this member, and also infra2 at http:..localhost:2389\./);
@@ -56,9 +59,26 @@ await privateCases(import.meta, {
     for (const one of survivors) assert.doesNotMatch(one.text, /stop\s+this\s+member/);
   },
 
-  async "a founder that was started over on purpose can be kept, and resumed"(bench) {
-    const [first, second, survivor] = await threeMembers(bench);
+  async "a stray founder warns and is not counted, but one that was meant can be kept and resumed"(bench) {
+    const [first, second, survivor] = await threeMembers(bench, "", `${bench.root}/third`);
     await Promise.all([first.signal("SIGINT"), second.signal("SIGINT")]);
+    await survivor.says(/Start default or infra2/);
+
+    const stray = new Terminal(bench, "flotilla member", survivor.folder);
+
+    await stray.says(/Another cluster is calling default from http:..localhost:2400/);
+    await survivor.says(/does not have default's data/);
+    assert.doesNotMatch(survivor.text, /is back|Recover/);
+    const seen = survivor.text.length;
+    await stray.signal("SIGINT");
+    await survivor.says(/Start default or infra2[^]*--name infra2\n/, seen);
+    const { line, folder } = survivor.offers(seen)[0]!;
+    assert.deepEqual([stray.offers(), folder], [[], null], "the stray's data is not offered");
+    assert.match((await new Terminal(bench, line, `${bench.root}/wrong`).ended).text, /cannot join/);
+    const back = await new Terminal(bench, line, first.folder).serving();
+    assert.deepEqual(await keysAt(2399), ["hello"]);
+    await back.signal("SIGINT");
+
     const fresh = await new Terminal(bench, "flotilla member", `${bench.root}/elsewhere`).serving();
     await fresh.says(/To keep this cluster instead, stop them/);
 
@@ -79,7 +99,7 @@ await privateCases(import.meta, {
   ) {
     const [first, ...survivors] = await threeMembers(bench);
     await first.signal("SIGINT");
-    const [founder, ...joiners] = await strayCluster(bench, 2);
+    const [founder, ...joiners] = await strayCluster(bench, 2, IS_LONG_FORM ? 3 : 0);
     for (const one of survivors) {
       await one.says(/Stop default at \S+, infra2 at \S+2409 and infra3 at \S+2419,/);
     }
