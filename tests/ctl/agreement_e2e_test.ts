@@ -143,7 +143,10 @@ async function transcript(
   return results;
 }
 
-for (const server of ["Flotilla", "etcd"]) {
+/** The short form runs each script against one of the two servers. */
+const serversFor = (short: string) => IS_LONG_FORM ? ["Flotilla", "etcd"] : [short];
+
+for (const server of serversFor("etcd")) {
   toolTest(
     ["etcd", "etcdctl"],
     `ctl agrees with etcdctl on the tutorials' commands, against ${server}`,
@@ -176,9 +179,9 @@ for (const server of ["Flotilla", "etcd"]) {
       assert.deepEqual(transcripts[0], transcripts[1]);
     },
   );
+}
 
-  if (server === "etcd" && !IS_LONG_FORM) continue;
-
+for (const server of serversFor("Flotilla")) {
   toolTest(
     ["etcd", "etcdctl"],
     `ctl agrees with etcdctl on users, roles and locks, against ${server}`,

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 import { type Bench, singleMemberFlags, toolTest, withBench } from "../support/tools.ts";
 import { CTL, run } from "./programs.ts";
 
@@ -26,7 +27,10 @@ async function startServer(bench: Bench, server: string) {
   };
 }
 
-for (const server of ["Flotilla", "etcd"]) {
+/** The short form gives each test one of the two servers. */
+const serversFor = (short: string) => IS_LONG_FORM ? ["Flotilla", "etcd"] : [short];
+
+for (const server of serversFor("Flotilla")) {
   toolTest(
     ["etcd", "etcdctl"],
     `a lock passes between ctl and etcdctl in their order, on ${server}`,
@@ -61,7 +65,9 @@ for (const server of ["Flotilla", "etcd"]) {
         assert.deepEqual(await keys("job"), []);
       }),
   );
+}
 
+for (const server of serversFor("etcd")) {
   toolTest(
     ["etcd", "etcdctl"],
     `ctl and etcdctl see the same leaders, across a restart of ${server}`,

@@ -216,33 +216,12 @@ Deno.test("the renewals of ctl's locks require a leader", () =>
     assert.equal(sent.hasleader, "true", ctl.output);
   }));
 
-Deno.test("a member that stops takes its waiters out of their queues before it ends their calls", () =>
-  withThreeMembers([], async ({ bench, cluster, leader, victim }) => {
-    const calls = bench.keep(new Calls());
-    const queued = async () =>
-      (await post(leader, "kv/range", { key: btoa("boss/"), range_end: btoa("boss0") })).count;
-    const waiters = [];
-    for (const [lease, method] of [[8n, Lock.method.lock], [9n, Election.method.campaign]]) {
-      await post(leader, "lease/grant", { ID: `${lease}`, TTL: 600 });
-      waiters.push(calls.grpc(method.name, victim.clientUrl, method, { name: utf8("boss"), lease }).answered);
-    }
-    await eventually("the waiters", async () => await queued() === "3" || null);
-    // The member learns of the commit after the leader.
-    await post(victim, "kv/range", { key: "YQ==" });
-
-    const stopped = cluster.stopMember(victim.name);
-
-    assert.deepEqual(await Promise.all(waiters), ["transport is closing", "transport is closing"]);
-    assert.equal(await queued(), "1");
-    await stopped;
-  }));
-
-Deno.test("failovers end no stream that requires a leader", () =>
+Deno.test("failovers end no stream that requires a leader", (t) =>
   withThreeMembers([], async ({ bench, cluster }) => {
     const calls = bench.keep(new Calls());
     for (const { clientUrl } of cluster.members) await openAll(calls, clientUrl);
 
-    for (let round = 0; round < (IS_LONG_FORM ? 10 : 4); round++) {
+    for (let round = 0; round < (IS_LONG_FORM ? 10 : 2); round++) {
       const leader = await eventually("a leader", () => cluster.leader());
       await cluster.act([{ kind: "pause", member: leader.name }]);
       const successor = await eventually("a successor", () => cluster.leader());
@@ -255,4 +234,32 @@ Deno.test("failovers end no stream that requires a leader", () =>
     }
 
     assert.deepEqual(Object.entries(calls.ends).filter(([, end]) => end !== null), []);
+    await calls.kill();
+
+    await t.step(
+      "a member that stops takes its waiters out of their queues before it ends their calls",
+      () => assertStopEmptiesQueues(bench, cluster),
+    );
   }));
+
+async function assertStopEmptiesQueues(bench, cluster) {
+  const leader = await eventually("a leader", () => cluster.leader());
+  const victim = cluster.members.find((member) => member !== leader);
+  const calls = bench.keep(new Calls());
+  const queued = async () =>
+    (await post(leader, "kv/range", { key: btoa("boss/"), range_end: btoa("boss0") })).count;
+  const waiters = [];
+  for (const [lease, method] of [[8n, Lock.method.lock], [9n, Election.method.campaign]]) {
+    await post(leader, "lease/grant", { ID: `${lease}`, TTL: 600 });
+    waiters.push(calls.grpc(method.name, victim.clientUrl, method, { name: utf8("boss"), lease }).answered);
+  }
+  await eventually("the waiters", async () => await queued() === "3" || null);
+  // The member learns of the commit after the leader.
+  await post(victim, "kv/range", { key: "YQ==" });
+
+  const stopped = cluster.stopMember(victim.name);
+
+  assert.deepEqual(await Promise.all(waiters), ["transport is closing", "transport is closing"]);
+  assert.equal(await queued(), "1");
+  await stopped;
+}

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Prng } from "#core/base/prng.ts";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 import { findLeader, injectFault } from "./faults.ts";
 import { etcd3Of, WatchedCache } from "./real_client.ts";
 import { StormCluster } from "./storm_cluster.ts";
@@ -49,7 +50,7 @@ Deno.test("a real client's cache, built from its watch alone, ends equal to the 
 
   await catchUp();
   const leader = await eventually("a leader", () => findLeader(cluster));
-  for (const at of [leader, (leader + 1) % 3]) {
+  for (const at of IS_LONG_FORM ? [leader, (leader + 1) % 3] : [leader]) {
     const other = (at + 1) % 3;
     await cluster.kill(at);
     await writeAt(other, 80);

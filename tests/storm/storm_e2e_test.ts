@@ -86,6 +86,7 @@ releaseTests(
 
     assert.equal(report.verdict, "linearizable");
   },
+  [...IS_LONG_FORM ? ["3.4"] : [], "3.5", "3.6", "3.7"],
 );
 
 if (IS_LONG_FORM) {

@@ -9,10 +9,13 @@ import { parseLine } from "../core/shell/syntax.ts";
 import { substitute } from "../core/shell/sed.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 import { programNames } from "../core/shell/builtins.ts";
+import { IS_LONG_FORM } from "#tests/support/long_form.ts";
 import { toolTest, withBench } from "#tests/support/tools.ts";
 import { run } from "./typing.ts";
 import { ScenarioError } from "#core/teaching/lessons/scenario_error.ts";
 
+/** Multiplies the counts of random inputs. */
+const SCALE = IS_LONG_FORM ? 5 : 1;
 const DAY = "2026-01-31";
 const THREE = readIncident("machines infra1 infra2 infra3\napp shop\nclients 1 writes 1 reads");
 
@@ -300,7 +303,7 @@ Deno.test("random arguments to any program do not crash the drill", () => {
   const pick = () => shellWord(words[prng.below(words.length)]!.replaceAll("'", ""));
 
   for (const name of programNames().filter((one) => !["rm", "mv"].includes(one))) {
-    for (let turn = 0; turn < 25; turn++) {
+    for (let turn = 0; turn < 5 * SCALE; turn++) {
       drill.type(`echo a | ${name} ${Array.from({ length: prng.below(4) }, pick).join(" ")}`);
       drill.runFor(20);
       drill.act({ kind: "interrupt" });
@@ -339,17 +342,17 @@ function* nonsense(count: number): Generator<string> {
 
 Deno.test("random input parses or yields a syntax error", () => {
   let lines = 0;
-  for (const text of nonsense(20_000)) {
+  for (const text of nonsense(4_000 * SCALE)) {
     const parsed = parseLine(text);
     if (parsed.kind !== "line") assert.ok(parsed.why.length > 0);
     else lines += 1;
   }
-  assert.ok(lines > 2_000, `${lines} lines`);
+  assert.ok(lines > 400 * SCALE, `${lines} lines`);
 });
 
 Deno.test("random input does not break the shell", () => {
   const drill = new Drill(THREE, DAY);
-  for (const text of nonsense(3_000)) {
+  for (const text of nonsense(600 * SCALE)) {
     drill.type(text);
     drill.act({ kind: "interrupt" });
   }
@@ -358,16 +361,16 @@ Deno.test("random input does not break the shell", () => {
 
 Deno.test("random sed scripts run or are rejected", () => {
   let changed = 0;
-  for (const text of nonsense(20_000)) {
+  for (const text of nonsense(4_000 * SCALE)) {
     const result = substitute(`s/${text}/x/`, "--name=infra1 \\\n  --data-dir=data \\\n");
     if (result !== null && result.includes("x")) changed += 1;
   }
-  assert.ok(changed > 200, `${changed} changes`);
+  assert.ok(changed > 40 * SCALE, `${changed} changes`);
 });
 
 Deno.test("whatever an incident.txt has in it, reading it gives an incident or names the line", () => {
   let read = 0;
-  for (const text of nonsense(20_000)) {
+  for (const text of nonsense(4_000 * SCALE)) {
     try {
       readIncident(`machines infra1 infra2\n${text}`);
       read += 1;
@@ -376,7 +379,7 @@ Deno.test("whatever an incident.txt has in it, reading it gives an incident or n
       assert.match(error.message, /./);
     }
   }
-  assert.ok(read > 100, `${read} incidents`);
+  assert.ok(read > 20 * SCALE, `${read} incidents`);
 });
 
 Deno.test("random awk programs do not crash the drill", () => {
@@ -385,7 +388,7 @@ Deno.test("random awk programs do not crash the drill", () => {
     'BEGIN END { } { } ( ) [ ] ; , $ $1 $NF NF x a[x] 0 -1 1e9 "s" /a/ / = += ++ ~ ? : in < > print printf if else for delete next exit break split( sub( substr( length'
       .split(" ");
 
-  for (let turn = 0; turn < 1_500; turn++) {
+  for (let turn = 0; turn < 300 * SCALE; turn++) {
     const program = Array.from({ length: 1 + prng.below(7) }, () => pieces[prng.below(pieces.length)]).join(
       " ",
     );

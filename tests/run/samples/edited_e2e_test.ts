@@ -7,7 +7,7 @@ import { withBench } from "../../support/tools.ts";
 
 Deno.test("a run with one edited field is refused or plays to its end, and never breaks an invariant", () =>
   withBench(async ({ root }) => {
-    const script = ["tests/run/samples/play_edited.ts", `${root}/run.json`, "0", IS_LONG_FORM ? "150" : "50"];
+    const script = ["tests/run/samples/play_edited.ts", `${root}/run.json`, "0", IS_LONG_FORM ? "150" : "16"];
 
     const { status, stdout, stderr } = spawnSync(
       Deno.execPath(),

@@ -10,6 +10,7 @@
 import assert from "node:assert/strict";
 import { releaseTests } from "../../support/etcd_releases.ts";
 import { etcdctl } from "../../support/etcdctl.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 import { baseMemberFlags, withBench } from "../../support/tools.ts";
 import { assertNoWritesLost, putMany, Writers } from "../write_load.ts";
 import { BLOCKS, FAST_SETTINGS, pagePorts, runCommands } from "./moving_page.ts";
@@ -62,4 +63,6 @@ releaseTests(
       });
     }
   },
+  // In the short form, moving_users_e2e_test.ts moves to and from 3.4.
+  [...IS_LONG_FORM || ROUND_COUNT > 1 ? ["3.4"] : [], "3.5", "3.6", "3.7"],
 );

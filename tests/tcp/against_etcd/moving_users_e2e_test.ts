@@ -47,5 +47,6 @@ releaseTests(
       await move(2379, back.match(/.+\n/g)!.slice(0, count).join(""));
       for (const url of urls.slice(3, 3 + count)) await assertLogins(url, users);
     }),
-  ["3.4", "3.5"],
+  // In the short form, tests/tcp/credentials/mixed_passwords_e2e_test.ts logs in at 3.5.
+  IS_LONG_FORM ? ["3.4", "3.5"] : ["3.4"],
 );

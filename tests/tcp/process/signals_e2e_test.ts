@@ -9,6 +9,7 @@ import { signalIfRunning } from "#workers/tools/cli/signal.ts";
 import { eventually, MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { freePortRange } from "#workers/tools/local_members/ports.ts";
 import { put } from "../../join/terminal.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 import { type Bench, LINUX, toolTest, withBench } from "../../support/tools.ts";
 import { pathWithOnlyDeno } from "../../support/without_node.ts";
 
@@ -71,7 +72,11 @@ function signalTest(name: string, body: (bench: Bench) => Promise<void>): void {
   toolTest([LINUX, "script", "node"], name, () => withBench(body));
 }
 
-for (const [way, { words, hasParent }] of Object.entries(WAYS)) {
+/** The other ways replace their process with the member's, as the test of SIGSTOP shows, so they get the same signals. */
+const waysFor = (...short: (keyof typeof WAYS)[]) =>
+  Object.entries(WAYS).filter(([way]) => IS_LONG_FORM || short.some((one) => one === way));
+
+for (const [way, { words }] of waysFor("./flotilla member with only Deno", "deno task member")) {
   signalTest(`${way}: Ctrl-C and SIGTERM are clean stops`, async (bench) => {
     for (const [line, keys] of [["MEMBER", "\x03"], ["MEMBER &", "kill $!\n"]]) {
       const member = await start(bench, words, line);
@@ -83,7 +88,9 @@ for (const [way, { words, hasParent }] of Object.entries(WAYS)) {
       if (way.startsWith("./flotilla")) assert.match(member.text(), / \.\/flotilla member --data-dir/);
     }
   });
+}
 
+for (const [way, { words, hasParent }] of Object.entries(WAYS)) {
   signalTest(`${way}: SIGSTOP freezes the process of the hint, and kill -9 $! is a crash`, async (bench) => {
     const member = await start(bench, words, 'MEMBER >"$LOG" 2>&1 & echo "job $!."');
     const [, job] = await member.says(/job (\d+)\./);
@@ -98,7 +105,9 @@ for (const [way, { words, hasParent }] of Object.entries(WAYS)) {
     await member.ends();
     assert.doesNotMatch(member.text(), /received SIG/);
   });
+}
 
+for (const [way, { words }] of waysFor("./flotilla member", "the installed command", "deno task member")) {
   signalTest(`${way}: a closed window ends the member, except under nohup`, async (bench) => {
     for (const line of ["MEMBER", 'MEMBER >"$LOG" 2>&1 &']) {
       const member = await start(bench, words, line);

@@ -18,7 +18,7 @@ import { ScriptWriter } from "../against_etcd/differential/script.ts";
 import { type Call, Side } from "../against_etcd/differential/sides.ts";
 import { backupOf } from "../credentials/logins.ts";
 
-const CALL_COUNT = IS_LONG_FORM ? 20_000 : 1_200;
+const CALL_COUNT = IS_LONG_FORM ? 20_000 : 400;
 /** The script's keys, some moved in front of the v2 keys. No range includes the key "\0". */
 const MOVED_KEYS = new Map([["\0", "\x01"], ["a", "A"], ["ab", "__v2__"], ["b", "__v2__0"]]);
 const ALL = { key: btoa("\x01"), range_end: btoa("\0") };
