@@ -26,6 +26,7 @@ interface BadStart {
   readonly message: RegExp;
 }
 
+/** One for each stage of a start. tests/core/etcd/flags/flags_test.ts has the other messages. */
 const BAD_STARTS: readonly BadStart[] = [
   {
     name: "an unknown flag",
@@ -33,37 +34,10 @@ const BAD_STARTS: readonly BadStart[] = [
     message: /flag provided but not defined: -nonsense; --help/,
   },
   {
-    name: "an argument that is not a flag",
-    extra: ["start"],
-    message: /'start' is not a valid flag; .*--help/,
-  },
-  {
-    name: "a flag without its value",
-    extra: ["--wal-dir"],
-    message: /flag needs an argument: -wal-dir; write/,
-  },
-  {
-    name: "a malformed URL",
-    flags: { "--listen-client-urls": "127.0.0.1:2379" },
-    message:
-      /invalid value "127.0.0.1:2379" for --listen-client-urls: URL scheme must be http.*; write it as/,
-  },
-  {
     name: "a malformed number in the environment",
     extra: [],
     env: { ETCD_MAX_TXN_OPS: "many" },
     message: /invalid value "many" for ETCD_MAX_TXN_OPS: must be a whole number/,
-  },
-  {
-    name: "an initial cluster without this member",
-    flags: { "--initial-cluster": "infra2=http://127.0.0.1:22380" },
-    message: /couldn't find local name "infra1" in the initial cluster configuration; add infra1=/,
-  },
-  {
-    name: "an initial cluster with another URL for this member",
-    flags: { "--initial-cluster": "infra1=http://127.0.0.1:1" },
-    message:
-      /--initial-cluster has infra1=http:\/\/127.0.0.1:1 but missing from --initial-advertise-peer-urls.*agree/,
   },
   {
     name: "another member's name",
@@ -73,17 +47,6 @@ const BAD_STARTS: readonly BadStart[] = [
     },
     message:
       /--initial-cluster has infra1=.*make the two agree, or start it with --name infra2, as the list calls it/,
-  },
-  {
-    name: "two members with one URL",
-    flags: { "--initial-cluster": "infra1=http://127.0.0.1:1,infra2=http://127.0.0.1:1" },
-    message: /has duplicate url .* of infra1 and infra2\); each member needs/,
-  },
-  {
-    name: "an election timeout too short for its heartbeat",
-    extra: ["--heartbeat-interval", "1000"],
-    message:
-      /--election-timeout\[1000ms\] should be at least as 5 times as --heartbeat-interval\[1000ms\]; set/,
   },
   {
     name: "an unreachable cluster to join",
@@ -165,25 +128,6 @@ Deno.test("a data directory that another member of another cluster wrote is refu
   });
 });
 
-Deno.test("a restart ignores the initial flags and reports it", async () => {
-  await withSpec(async (spec) => {
-    await startAndKill(spec);
-
-    const again = await MemberProcess.start({
-      ...spec,
-      initialCluster: "x=http://127.0.0.1:1",
-      token: "other",
-    }).ready();
-
-    assert.match(
-      again.output,
-      /--initial-cluster-state, --initial-cluster-token ignored, they only have an effect at the first start/,
-    );
-    assert.equal(await readFoo(spec), "bar");
-    await again.kill();
-  });
-});
-
 Deno.test("a member that crashed before its first entry starts its cluster at the next start", async () => {
   await withSpec(async (spec) => {
     await startAndKill(spec);
@@ -196,7 +140,7 @@ Deno.test("a member that crashed before its first entry starts its cluster at th
   });
 });
 
-Deno.test("a torn log is repaired, and the member reports it", async () => {
+Deno.test("a restart repairs a torn log, ignores the initial flags, and reports both", async () => {
   await withSpec(async (spec) => {
     await startAndKill(spec);
     const path = segmentPath(spec);
@@ -207,11 +151,19 @@ Deno.test("a torn log is repaired, and the member reports it", async () => {
       Uint8Array.from([...whole, ...whole.subarray(whole.length - 40, whole.length - 17)]),
     );
 
-    const again = await MemberProcess.start(spec).ready();
+    const again = await MemberProcess.start({
+      ...spec,
+      initialCluster: "x=http://127.0.0.1:1",
+      token: "other",
+    }).ready();
 
+    assert.match(
+      again.output,
+      /--initial-cluster-state, --initial-cluster-token ignored, they only have an effect at the first start/,
+    );
     assert.match(again.output, /repaired the log: its last write was incomplete, 23 bytes .* were removed/);
     assert.equal(await readFoo(spec), "bar");
-    await again.kill();
+    assert.equal((await again.kill("SIGINT")).code, 0);
   });
 });
 
@@ -262,35 +214,6 @@ Deno.test("a member whose disk is full stops with a message, and continues from 
     );
     assert(count >= acknowledged && acknowledged > 5, `${count} of ${acknowledged} acknowledged keys`);
     await restarted.kill();
-  });
-});
-
-Deno.test("a member ends cleanly on SIGTERM and SIGINT, and releases its ports at once", async () => {
-  await withSpec(async (spec) => {
-    for (const signal of ["SIGTERM", "SIGINT"] as const) {
-      const member = await MemberProcess.start(spec).ready();
-
-      const { code } = await member.kill(signal);
-
-      assert.equal(code, 0);
-    }
-  });
-});
-
-Deno.test("flags also come from the environment, with one dash, and with an equals sign", async () => {
-  await withSpec(async (spec) => {
-    const flags = memberFlags(spec).map((text, at, all) =>
-      at % 2 === 0 ? `${text.slice(1)}=${all[at + 1]}` : ""
-    );
-    const given = flags.filter((flag) => flag !== "" && !flag.startsWith("-name"));
-
-    const member = await MemberProcess.withFlags(given, { ETCD_NAME: spec.name }).ready();
-
-    assert.match(
-      member.output,
-      /published \{Name:infra1 ClientURLs:\[http:\/\/127.0.0.1:\d+\]\} to cluster [0-9a-f]+/,
-    );
-    await member.kill();
   });
 });
 

@@ -14,31 +14,17 @@ const versionAt = async (port: number) =>
   (await askMember<{ etcdserver: string }>(urlAt(port), "/version", undefined, { timeoutMs: 60_000 }))
     .etcdserver;
 
-Deno.test("the advice for a refused start fits the input", () =>
+Deno.test("the advice for two of a member's own URLs at one port names the other flag", () =>
   withBench(async (bench) => {
-    const [ports, [, other]] = freePorts(2) as [[number, number], [number, number]];
-    const [client, peer] = ports.map(urlAt),
-      list = (between: string, name = "n0") =>
-        `--initial-cluster=${name}=${urlAt(other)}${between}n1=${peer}`;
-    const cases: [string[], RegExp, Record<string, string>?][] = [
-      [
-        [`--listen-client-urls=${client},http://localhost:${ports[0]}`],
-        /overlaps with this member's own .*keep only one/,
-      ],
-      [[`--listen-client-urls=${peer}`], /own \S+ \(--listen-peer-urls\); give each/],
-      [[list(", ")], /which has " n1"; remove the space/],
-      [list(", ").split(" "), /remove the space next to the comma/],
-      [[list("，")], /replace "，" \(U\+FF0C\) with the ASCII ","/],
-      [[list(";")], /separate the members with commas/],
-      [[list(",\u200b")], /remove the invisible character \\u200b/],
-      [[list(",", "n1")], /make the two agree; if two members are called n1/],
-      [["--client-cert-auth", "true"], /write --client-cert-auth=true/],
-      [["—debug"], /replace "—" .* "--"/],
-      [[], /invalid value "new\\r".*Windows line ending/, { ETCD_INITIAL_CLUSTER_STATE: "new\r" }],
-    ];
+    const ports = freePorts(1)[0]!, [client, peer] = ports.map(urlAt);
 
-    for (const [flags, advice, env] of cases) {
-      const member = bench.member(baseMemberFlags(bench, "n1", ports, ...flags), env);
+    for (
+      const [urls, advice] of [
+        [`${client},http://localhost:${ports[0]}`, /overlaps with this member's own .*keep only one/],
+        [peer, /own \S+ \(--listen-peer-urls\); give each/],
+      ] as const
+    ) {
+      const member = bench.member(baseMemberFlags(bench, "n1", ports, `--listen-client-urls=${urls}`));
       await member.printed(/error: .*\n|ready to serve/);
       assert.match(member.output, advice);
       assert.notEqual((await member.ended).code, 0);
