@@ -19,7 +19,7 @@ import { serveBridge } from "#workers/tools/local_cluster/page/etcd_bridge.ts";
 import { PageControl } from "#workers/tools/local_cluster/page/page_control.ts";
 import { freePorts, type MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { IS_LONG_FORM } from "../../support/long_form.ts";
-import { type Bench, SHORT_TIMER_FLAGS, singleMemberFlags, withBench } from "../../support/tools.ts";
+import { type Bench, singleMemberFlags, withBench } from "../../support/tools.ts";
 
 const TABLES = { ...ROUTES, ...GAME_ROUTES };
 /** More than a server reads of a body that it refuses. */
@@ -47,22 +47,19 @@ interface Served {
   readonly leavesBodies?: true;
 }
 
-const SERVERS: Record<keyof typeof TABLES, (bench: Bench) => Promise<Served>> = {
-  client: async (bench) => {
-    const { port, process } = await member(bench);
-    // The row takes any path below /v3/, so take the method with the deepest messages.
-    return { port, process, pathFor: (path) => path.replace(/^\/v3\w*\/.*/, "/v3/kv/txn") };
-  },
-  faults: async (bench) => {
-    const { port, process } = await member(bench);
-    return { ...await (await fetch(`http://127.0.0.1:${port}${FAULT_PORT_PATH}`)).json(), process };
-  },
-  metrics: async (bench) => {
-    const [port] = freePorts(1)[0]!;
-    return { ...await member(bench, `--listen-metrics-urls=http://127.0.0.1:${port}`), port };
-  },
-  peer: async (bench) => {
-    const { peerPort, process } = await member(bench);
+const SERVERS: Record<keyof typeof TABLES, (bench: Bench, member: Member) => Promise<Served>> = {
+  // The row takes any path below /v3/, so take the method with the deepest messages.
+  client: async (_, { port, process }) => ({
+    port,
+    process,
+    pathFor: (path) => path.replace(/^\/v3\w*\/.*/, "/v3/kv/txn"),
+  }),
+  faults: async (_, { port, process }) => ({
+    ...await (await fetch(`http://127.0.0.1:${port}${FAULT_PORT_PATH}`)).json(),
+    process,
+  }),
+  metrics: async (_, { metricsPort, process }) => ({ port: metricsPort, process }),
+  peer: async (_, { peerPort, process }) => {
     const response = await fetch(`http://127.0.0.1:${peerPort}/members`, {
       headers: { "sec-fetch-site": "none" },
     });
@@ -73,8 +70,8 @@ const SERVERS: Record<keyof typeof TABLES, (bench: Bench) => Promise<Served>> = 
       headers: { "X-Etcd-Cluster-ID": response.headers.get("x-etcd-cluster-id")! },
     };
   },
-  proxy: async (bench) => {
-    const { peerPort } = await member(bench), [port] = freePorts(1)[0]!;
+  proxy: async (bench, { peerPort }) => {
+    const [port] = freePorts(1)[0]!;
     const process = bench.member([
       "--proxy=on",
       `--data-dir=${bench.root}/proxy`,
@@ -84,8 +81,8 @@ const SERVERS: Record<keyof typeof TABLES, (bench: Bench) => Promise<Served>> = 
     await process.printed(/started listening on client requests/);
     return { port, process };
   },
-  grpcProxy: async (bench) => {
-    const behind = await member(bench), [port] = freePorts(1)[0]!;
+  grpcProxy: async (bench, behind) => {
+    const [port] = freePorts(1)[0]!;
     const process = bench.member([
       "grpc-proxy",
       "start",
@@ -96,8 +93,8 @@ const SERVERS: Record<keyof typeof TABLES, (bench: Bench) => Promise<Served>> = 
     await process.printed(/ready to proxy/);
     return { port, process };
   },
-  discovery: async (bench) => {
-    const behind = await member(bench), [port] = freePorts(1)[0]!;
+  discovery: async (bench, behind) => {
+    const [port] = freePorts(1)[0]!;
     const flags = [`--addr=127.0.0.1:${port}`, `--etcd=127.0.0.1:${behind.port}`];
     const command = ["run", ...denoArguments("discovery", Deno.execPath()), "start", ...flags];
     const process = bench.run(Deno.execPath(), command);
@@ -119,8 +116,8 @@ const SERVERS: Record<keyof typeof TABLES, (bench: Bench) => Promise<Served>> = 
       pathFor: (path) => path.replace(/^\/\w+/, pathname),
     };
   },
-  etcdBridge: async (bench) => {
-    const behind = await member(bench), closing = new AbortController(), origin = "http://127.0.0.1:5380";
+  etcdBridge: async (bench, behind) => {
+    const closing = new AbortController(), origin = "http://127.0.0.1:5380";
     bench.keep({ kill: async () => closing.abort() });
     const url = serveBridge(`http://127.0.0.1:${behind.port}`, {
       secret: "secret",
@@ -142,23 +139,27 @@ const SERVERS: Record<keyof typeof TABLES, (bench: Bench) => Promise<Served>> = 
   phones: (bench) => listening(bench, phoneServer(new Relay(), "127.0.0.1")),
 };
 
-for (const [listener, table] of Object.entries(TABLES)) {
-  Deno.test({
-    name: `the ${listener} listener goes on serving after a bad body on each of its routes`,
-    sanitizeOps: false,
-    sanitizeResources: false,
-    fn: () =>
-      withBench(async (bench) => {
-        const served = await SERVERS[listener](bench);
+Deno.test({
+  name: "every listener goes on serving after a bad body on each of its routes",
+  sanitizeOps: false,
+  sanitizeResources: false,
+  fn: (t) =>
+    withBench(async (shared) => {
+      const member = await startMember(shared);
+      for (const [listener, table] of Object.entries(TABLES)) {
+        await t.step(listener, () =>
+          withBench(async (bench) => {
+            const served = await SERVERS[listener](bench, member);
 
-        for (const route of table) {
-          for (const method of route.methods) await tryRoute(served, table, route, method);
-        }
+            for (const route of table) {
+              for (const method of route.methods) await tryRoute(served, table, route, method);
+            }
 
-        assert.doesNotMatch(served.process?.output ?? "", /a request failed/);
-      }),
-  });
-}
+            assert.doesNotMatch(served.process?.output ?? "", /a request failed/);
+          }));
+      }
+    }),
+});
 
 let turnCount = 0;
 
@@ -188,12 +189,13 @@ async function tryRoute(
         "\r\n0\r\n\r\n",
       ],
     ];
-    // Where no body is expected, the short form takes turns between the two framings.
-    if (at === 0 && !IS_LONG_FORM && !["POST", "PUT"].includes(method)) oversized.splice(turnCount++ % 2, 1);
-    for (const parts of [...cutOff, ...(at === 0 ? oversized : [])]) {
+    // Where no body is expected, the short form takes turns within each kind.
+    const turn = turnCount++, takesAll = IS_LONG_FORM || ["POST", "PUT"].includes(method);
+    const some = <T>(all: T[]) => takesAll ? all : [all[turn % all.length]!];
+    for (const parts of [...some(cutOff), ...(at === 0 ? some(oversized) : [])]) {
       await send(served.port, parts, { hangsUp: true, stopsAtAnswer: served.leavesBodies ?? false });
     }
-    for (const body of MALFORMED) {
+    for (const body of some(MALFORMED)) {
       await send(served.port, [head(`Content-Length: ${body.length}`), body]);
     }
     const answer = await send(served.port, [headOf(served, "PATCH /", "Content-Length: 0")]);
@@ -246,11 +248,14 @@ function pathsOf(pattern: string | RegExp): string[] {
   return paths.flatMap((path) => path.endsWith("/") ? [path, `${path}enable`] : [path]);
 }
 
-async function member(bench: Bench, ...flags: string[]) {
-  const ports = freePorts(1)[0]!;
+type Member = Awaited<ReturnType<typeof startMember>>;
+
+async function startMember(bench: Bench) {
+  const [ports, [metricsPort]] = freePorts(2);
   const own = singleMemberFlags(bench, "solo", ports).slice(0, -2);
-  const process = await bench.member([...own, ...SHORT_TIMER_FLAGS, ...flags]).ready();
-  return { port: ports[0], peerPort: ports[1], process };
+  const process = await bench.member([...own, `--listen-metrics-urls=http://127.0.0.1:${metricsPort}`])
+    .ready();
+  return { port: ports[0], peerPort: ports[1], metricsPort, process };
 }
 
 async function listening(bench: Bench, server: http.Server): Promise<Served> {

@@ -100,6 +100,8 @@ etcdTest("users, roles and permissions are answered by every member as by a real
       ]);
       assert.deepEqual(own, theirs, line);
     }
+
+    await assertTokensTravel(cluster.endpoints);
   });
 });
 
@@ -184,34 +186,31 @@ etcdTest(
   },
 );
 
-Deno.test("a token of one member is valid at another that is behind, and a watch needs permission for its keys", async () => {
-  await withCluster(freePorts(3), { extra: CHEAP_HASHES }, async ({ endpoints }) => {
-    const root = async (path: string, body: object) => void await json(endpoints[0]!, path, body);
-    await root("auth/user/add", { name: "root", password: "rootpw" });
-    await root("auth/user/grant", { user: "root", role: "root" });
-    await root("auth/user/add", { name: "ann", password: "annpw" });
-    await root("auth/enable", {});
+/** A token of one member is valid at another that is behind, and a watch needs permission for its keys. */
+async function assertTokensTravel(endpoints: readonly string[]): Promise<void> {
+  const root = async (path: string, body: object) => void await json(endpoints[0]!, path, body);
+  await root("auth/user/add", { name: "ann", password: "annpw" });
+  await root("auth/enable", {});
 
-    for (let round = 0; round < 10; round++) {
-      const { token } = await json(endpoints[round % 3]!, "auth/authenticate", {
-        name: "root",
-        password: "rootpw",
-      });
-      const put = { key: btoa("k"), value: btoa(String(round)) };
-      const answers = await Promise.all(endpoints.map((endpoint) => json(endpoint, "kv/put", put, token)));
-      for (const answer of answers) assert.equal(answer.message, undefined, JSON.stringify(answer));
-    }
+  for (let round = 0; round < 10; round++) {
+    const { token } = await json(endpoints[round % 3]!, "auth/authenticate", {
+      name: "root",
+      password: "rootpw",
+    });
+    const put = { key: btoa("k"), value: btoa(String(round)) };
+    const answers = await Promise.all(endpoints.map((endpoint) => json(endpoint, "kv/put", put, token)));
+    for (const answer of answers) assert.equal(answer.message, undefined, JSON.stringify(answer));
+  }
 
-    const { token } = await json(endpoints[0]!, "auth/authenticate", { name: "ann", password: "annpw" });
-    const create = { create_request: { key: btoa("k") } };
-    const { result } = await json(endpoints[1]!, "watch", create, token);
-    assert.equal(result.created && result.canceled, true);
-    assert.equal(
-      result.cancel_reason,
-      "rpc error: code = PermissionDenied desc = etcdserver: permission denied",
-    );
-  });
-});
+  const { token } = await json(endpoints[0]!, "auth/authenticate", { name: "ann", password: "annpw" });
+  const create = { create_request: { key: btoa("k") } };
+  const { result } = await json(endpoints[1]!, "watch", create, token);
+  assert.equal(result.created && result.canceled, true);
+  assert.equal(
+    result.cancel_reason,
+    "rpc error: code = PermissionDenied desc = etcdserver: permission denied",
+  );
+}
 
 interface Outcome {
   readonly code: number;

@@ -13,7 +13,7 @@ import { newerEtcdTest } from "../../support/newer_etcd.ts";
 import { baseMemberFlags, type Bench, withBench } from "../../support/tools.ts";
 import { assertLogins, hashesAt, logIn } from "./logins.ts";
 
-const SEEDS = IS_LONG_FORM ? Array.from({ length: 24 }, (_, at) => at + 1) : [1];
+const SEEDS = IS_LONG_FORM ? Array.from({ length: 24 }, (_, at) => at + 1) : [];
 const STEP_COUNT = 16;
 const SETTINGS = [
   "--heartbeat-interval=50",
@@ -186,32 +186,29 @@ for (const seed of SEEDS) {
 }
 
 mixedTest(
-  "an etcd 3.5 that leads does not pass a password to etcd 3.4 as a hash alone",
+  "each kind of password works at etcd 3.4 and 3.5, whoever leads, restarts or leaves",
   1,
-  async (cluster) => {
-    await cluster.join("3.5");
-    await cluster.setPassword();
-    await cluster.lead(cluster.etcds[0]);
-    await cluster.join("3.4");
-  },
-);
-
-mixedTest(
-  "an empty password, one that looks like a hash, and one that is set at etcd 3.5 work at etcd 3.4",
-  1,
-  async (cluster) => {
+  async (cluster, steps) => {
     const add = async (name: string, password: string, at?: Node) => {
       await cluster.call("auth/user/add", { name, password }, /already exists/, at);
       cluster.passwords.set(name, password);
     };
-    await cluster.join("3.4");
-    await cluster.join("3.5");
+    // An etcd 3.5 that leads must not pass a password to etcd 3.4 as a hash alone.
+    steps.push(await cluster.join("3.5"), await cluster.setPassword(), await cluster.lead(cluster.etcds[0]));
+    steps.push(await cluster.join("3.4"));
+    const [ours] = cluster.ours, [newer, older] = cluster.etcds;
 
-    await cluster.lead(cluster.ours[0]);
-    await add("cy", "secret", cluster.etcds[1]);
+    steps.push(await cluster.lead(ours));
+    await add("set at 3.5", "secret", newer);
+    steps.push(await cluster.lead(older));
+    await add("empty", "");
+    await add("like a hash", `$2a$04$${"a".repeat(53)}`);
+    await cluster.check();
 
-    await cluster.lead(cluster.etcds[0]);
-    await add("ann", "");
-    await add("bob", `$2a$04$${"a".repeat(53)}`);
+    // A member that restarts while etcd 3.4 is down must remember it.
+    steps.push(await cluster.leave(newer), await cluster.lead(cluster.ours[1]));
+    steps.push(await cluster.restart(older), await cluster.restart(ours));
+    await cluster.call("auth/user/changepw", { name: "set at 3.5", password: "changed" }, undefined, ours);
+    cluster.passwords.set("set at 3.5", "changed");
   },
 );

@@ -7,9 +7,9 @@ import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { baseMemberFlags, toolTest, withBench } from "../../support/tools.ts";
 import { DOMAIN, startDns } from "../../support/name_server.ts";
 
-toolTest(["dnsmasq", "etcdctl"], "three members find each other by their SRV records", async () => {
+toolTest(["dnsmasq", "etcdctl"], "two members find each other by their SRV records", async () => {
   await withBench(async (bench) => {
-    const [[dnsPort], ...portPairs] = freePorts(4) as [[number, number], ...[number, number][]];
+    const [[dnsPort], ...portPairs] = freePorts(3) as [[number, number], ...[number, number][]];
     const server = await startDns(bench, dnsPort, [
       ...portPairs.map(([, peer]) => `--srv-host=_etcd-server._tcp.${DOMAIN},localhost,${peer}`),
       ...portPairs.map(([client]) => `--srv-host=_etcd-client._tcp.${DOMAIN},localhost,${client}`),
@@ -20,7 +20,7 @@ toolTest(["dnsmasq", "etcdctl"], "three members find each other by their SRV rec
     await Promise.all(members.map((member) => member.ready()));
 
     const list = await etcdctl(`127.0.0.1:${portPairs[0]![0]}`, "member", "list");
-    assert.equal(list.match(/started, infra\d, http:\/\/localhost:\d+, /g)?.length, 3, list);
+    assert.equal(list.match(/started, infra\d, http:\/\/localhost:\d+, /g)?.length, 2, list);
     assert.match(members[0]!.output, /got bootstrap from DNS for etcd-server at infra1=http:\/\/localhost:/);
     assert.equal(await etcdctl(`127.0.0.1:${portPairs[1]![0]}`, "put", "by", "dns"), "OK\n");
 

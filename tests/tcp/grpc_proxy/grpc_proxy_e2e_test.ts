@@ -53,23 +53,6 @@ Deno.test("the grpc-proxy forwards requests of up to --max-send-bytes", async ()
   });
 });
 
-etcdctlTest("a grpc-proxy that syncs its endpoints outlives the member that it was given", async () => {
-  await withCluster(freePorts(3), {}, async (cluster) => {
-    await withBench(async (bench) => {
-      const [[proxyPort]] = freePorts(1) as [[number, number]];
-      const flags = [`--endpoints=${cluster.endpoint(0)}`, "--endpoints-auto-sync-interval=100ms"];
-      const proxy = await startProxy(bench, proxyPort, ...flags);
-      await proxy.printed(new RegExp(`the endpoints are now .*${cluster.endpoint(2)}`));
-
-      await cluster.processes[0]!.kill();
-
-      // A put that the killed leader was asked for times out, as with etcd.
-      const put = () => etcdctl(`127.0.0.1:${proxyPort}`, "--command-timeout=20s", "put", "a", "b");
-      assert.equal(await eventually("an answer through another member", put), "OK\n");
-    });
-  });
-});
-
 etcdctlTest("watches, leases, locks, elections and snapshots go through the grpc-proxy", async () => {
   await withCluster(freePorts(1), { extra: SHORT_TIMER_FLAGS }, async (cluster) => {
     await withBench(async (bench) => {
@@ -146,35 +129,40 @@ etcdctlTest("watches, leases, locks, elections and snapshots go through the grpc
   });
 });
 
-etcdctlTest("a watch through the grpc-proxy goes on at another member, and misses nothing", async () => {
-  await withCluster(freePorts(3), {}, async (cluster) => {
-    await withBench(async (bench) => {
-      const [[port]] = freePorts(1) as [[number, number]];
-      // It uses the first endpoint that accepts its connection.
-      const proxy = await startProxy(bench, port, `--endpoints=${cluster.endpoints.join()}`);
-      // Not etcdctl: it requires a leader, so the proxy would leave the reconnecting to it.
-      const client = new Etcd3({ hosts: `127.0.0.1:${port}` }), seen: string[] = [];
-      using _client = { [Symbol.dispose]: () => client.close() };
-      const watcher = await client.watch().key("k").create();
-      watcher.on("put", ({ value }) => seen.push(`${value}`)).on(
-        "disconnected",
-        () => seen.push("disconnected"),
-      );
-      const put = (value: string) => etcdctl(cluster.endpoint(1), "--command-timeout=1s", "put", "k", value);
-      await eventually("the first put", () => put("before"));
-      await eventually("its event", async () => seen.length > 0 || null);
+etcdctlTest(
+  "a watch through the grpc-proxy goes on at a member that it has synced, and misses nothing",
+  async () => {
+    await withCluster(freePorts(3), {}, async (cluster) => {
+      await withBench(async (bench) => {
+        const [[port]] = freePorts(1) as [[number, number]];
+        const flags = [`--endpoints=${cluster.endpoint(0)}`, "--endpoints-auto-sync-interval=100ms"];
+        const proxy = await startProxy(bench, port, ...flags);
+        // Not etcdctl: it requires a leader, so the proxy would leave the reconnecting to it.
+        const client = new Etcd3({ hosts: `127.0.0.1:${port}` }), seen: string[] = [];
+        using _client = { [Symbol.dispose]: () => client.close() };
+        const watcher = await client.watch().key("k").create();
+        watcher.on("put", ({ value }) => seen.push(`${value}`)).on(
+          "disconnected",
+          () => seen.push("disconnected"),
+        );
+        const put = (value: string) =>
+          etcdctl(cluster.endpoint(1), "--command-timeout=1s", "put", "k", value);
+        await eventually("the first put", () => put("before"));
+        await eventually("its event", async () => seen.length > 0 || null);
+        await proxy.printed(new RegExp(`the endpoints are now .*${cluster.endpoint(2)}`));
 
-      Deno.kill(proxy.pid, "SIGSTOP");
-      await cluster.processes[0]!.kill();
-      await eventually("a put that the proxy cannot see", () => put("meanwhile"));
-      Deno.kill(proxy.pid, "SIGCONT");
-      await eventually("a later event", () => put("after").then(() => seen.includes("after") || null));
+        Deno.kill(proxy.pid, "SIGSTOP");
+        await cluster.processes[0]!.kill();
+        await eventually("a put that the proxy cannot see", () => put("meanwhile"));
+        Deno.kill(proxy.pid, "SIGCONT");
+        await eventually("a later event", () => put("after").then(() => seen.includes("after") || null));
 
-      await watcher.cancel();
-      assert.deepEqual([...new Set(seen)], ["before", "meanwhile", "after"]);
+        await watcher.cancel();
+        assert.deepEqual([...new Set(seen)], ["before", "meanwhile", "after"]);
+      });
     });
-  });
-});
+  },
+);
 
 toolTest(
   ["etcdctl", "openssl"],

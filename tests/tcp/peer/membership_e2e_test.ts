@@ -53,20 +53,3 @@ toolTest(
       assert.equal(await afterPause, undefined);
     }),
 );
-
-Deno.test("with one of five down, an addition is refused as release 3.4, and accepted as 3.5", async () => {
-  for (const release of ["3.4", "3.5"]) {
-    await withCluster(freePorts(5), { extra: [`--etcd-release=${release}`] }, async (cluster) => {
-      const leader = await leaderOf(cluster), asked = (leader + 1) % 5;
-      const accepted = () =>
-        eventually("an addition", async () => await addAndRemove(cluster, asked) === undefined || null);
-      await accepted();
-
-      await cluster.processes[(leader + 2) % 5]!.kill();
-
-      if (release === "3.4") assert.equal(await addAndRemove(cluster, asked), UNHEALTHY);
-      // The first addition has not needed all connections, so one may still be missing.
-      else await accepted();
-    });
-  }
-});

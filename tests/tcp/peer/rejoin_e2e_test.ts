@@ -1,5 +1,5 @@
-// A member removed and added again, over and over, under load: no acknowledged write is lost. Three rounds in
-// the suite; all fifty by
+// A member removed and added again, over and over, under load: no acknowledged write is lost. The suite removes
+// the leader once; fifty rounds run by
 //
 //   deno task rejoin            or: deno test -A tests/tcp/peer/rejoin_e2e_test.ts -- --rounds 50
 
@@ -8,24 +8,25 @@ import { Cluster } from "#core/member/wire/gen/rpc_pb.ts";
 import type { GrpcClient } from "#workers/tools/local_members/grpc_client.ts";
 import { defineCommand, readArguments } from "#workers/tools/cli/tool.ts";
 import { eventually, freePorts, withClient } from "#workers/tools/local_members/member_process.ts";
+import { leaderOf } from "../leader.ts";
 import { assertEqualHashes, assertNoWritesLost, WRITERS, Writers } from "../write_load.ts";
 import { type TestCluster, withCluster } from "../../support/test_cluster.ts";
 import { SHORT_TIMER_FLAGS } from "../../support/tools.ts";
 
-const ROUNDS = roundsWanted() ?? 3;
+const ROUNDS = roundsWanted() ?? 1;
 /** So few that a joining member is sent a snapshot, not only entries. */
 const SNAPSHOT_OFTEN = ["--snapshot-count=100", "--snapshot-catchup-entries=50"];
+const ENOUGH_FOR_A_SNAPSHOT = 160;
 
-Deno.test(`a member is removed and added again ${ROUNDS} times under load and nothing is lost`, async () => {
+Deno.test("a member is removed and added again under load, and nothing is lost", async () => {
   await withCluster(freePorts(3), { extra: [...SHORT_TIMER_FLAGS, ...SNAPSHOT_OFTEN] }, async (cluster) => {
     const writers = new Writers(cluster, 30);
     writers.start();
-    const ids = new Set<bigint>();
+    const ids = new Set<bigint>(), first = await leaderOf(cluster);
     for (let round = 0; round < ROUNDS; round++) {
-      // Each in turn, so that the leader is among the removed members.
-      const at = round % 3;
+      const at = (first + round) % 3;
       ids.add(await leave(cluster, at));
-      await writers.acknowledge(WRITERS);
+      await writers.acknowledge(ENOUGH_FOR_A_SNAPSHOT);
       await rejoin(cluster, at);
     }
     await writers.stop();

@@ -9,48 +9,62 @@ import { eventually, freePorts, withClient } from "#workers/tools/local_members/
 import { baseMemberFlags, type Bench, SHORT_TIMER_FLAGS, toolTest, withBench } from "../../support/tools.ts";
 import { type TestCluster, withCluster } from "../../support/test_cluster.ts";
 
-etcdctlTest("a proxy node passes HTTP and gRPC on, outlives a member, and can be readonly", async () => {
+etcdctlTest("a proxy node, a grpc-proxy and a gateway pass requests on, whichever member stops", async () => {
   await withClusterAndBench(3, async (cluster, bench) => {
-    const [on, readonly] = freePorts(2) as [[number, number], [number, number]];
-    const initialCluster = cluster.specs[0]!.initialCluster;
-    const start = async (name: string, ports: [number, number], mode: string) => {
-      // deno-fmt-ignore
-      const proxy = bench.member([
+    const grpcProxy = await checkGrpcProxy(cluster, bench), proxyNode = await checkProxyNode(cluster, bench);
+    await checkGateway(cluster, bench);
+
+    for (const at of [0, 1]) {
+      await cluster.processes[at]!.kill();
+      // A request forwarded to a leader that died is lost, as with real etcd; the next one succeeds.
+      await eventually("a put through the remaining members", () => {
+        return etcdctl(grpcProxy, "--command-timeout=1s", "put", "during", String(at));
+      });
+      // A v2 read returns what one member has applied; a member that has just restarted may still be reading
+      // its log.
+      await eventually("the key at whichever member answers", async () => {
+        return await statusOf(`http://${proxyNode}/v2/keys/x`) === 200 || null;
+      });
+      assert.equal(await etcdctl(proxyNode, "get", "/foo"), "/foo\nbar\n");
+      if (at === 0) await cluster.launch(at).ready();
+    }
+    assert.equal(await (await fetch(`http://${grpcProxy}/health`)).text(), '{"health":"true"}');
+  });
+});
+
+/**
+ * It passes HTTP and gRPC on, and can be readonly.
+ * @returns its address.
+ */
+async function checkProxyNode(cluster: TestCluster, bench: Bench): Promise<string> {
+  const [on, readonly] = freePorts(2) as [[number, number], [number, number]];
+  const initialCluster = cluster.specs[0]!.initialCluster;
+  const start = async (name: string, ports: [number, number], mode: string) => {
+    // deno-fmt-ignore
+    const proxy = bench.member([
         "--name", name, "--data-dir", `${bench.root}/${name}`, "--proxy", mode,
         "--listen-client-urls", `http://127.0.0.1:${ports[0]}`, "--initial-cluster", initialCluster,
         "--proxy-failure-wait", "200", "--proxy-refresh-interval", "300",
       ]);
-      await proxy.printed(/started listening on client requests/);
-      return proxy;
-    };
-    await start("door", on, "on");
-    await start("window", readonly, "readonly");
-    const proxyAddress = `127.0.0.1:${on[0]}`, readonlyAddress = `127.0.0.1:${readonly[0]}`;
+    await proxy.printed(/started listening on client requests/);
+    return proxy;
+  };
+  await start("door", on, "on");
+  await start("window", readonly, "readonly");
+  const proxyAddress = `127.0.0.1:${on[0]}`, readonlyAddress = `127.0.0.1:${readonly[0]}`;
 
-    assert.equal(await etcdctl(proxyAddress, "put", "/foo", "bar"), "OK\n");
-    assert.equal(await etcdctl(readonlyAddress, "get", "/foo"), "/foo\nbar\n");
-    const refused = await tryEtcdctl(readonlyAddress, "put", "/foo", "baz");
-    assert.match(refused.stderr, /this proxy is readonly/);
-    const put = { method: "PUT", body: new URLSearchParams({ value: "1" }) };
-    assert.equal(await statusOf(`http://${proxyAddress}/v2/keys/x`, put), 201);
-    assert.equal(await statusOf(`http://${readonlyAddress}/v2/keys/x`, put), 501);
-    assert.equal(await statusOf(`http://${readonlyAddress}/v2/keys/x`), 200);
-    const own = await (await fetch(`http://${proxyAddress}/v2/config/local/proxy`)).json();
-    assert.deepEqual(own.endpoints.sort(), cluster.endpoints.map((endpoint) => `http://${endpoint}`).sort());
-
-    // Whichever member stops, requests reach another.
-    for (const at of [0, 1]) {
-      await cluster.processes[at]!.kill();
-      // A v2 read returns what one member has applied; a member that has just restarted may still be reading
-      // its log.
-      await eventually("the key at whichever member answers", async () => {
-        return await statusOf(`http://${proxyAddress}/v2/keys/x`) === 200 || null;
-      });
-      assert.equal(await etcdctl(proxyAddress, "get", "/foo"), "/foo\nbar\n");
-      await cluster.launch(at).ready();
-    }
-  });
-});
+  assert.equal(await etcdctl(proxyAddress, "put", "/foo", "bar"), "OK\n");
+  assert.equal(await etcdctl(readonlyAddress, "get", "/foo"), "/foo\nbar\n");
+  const refused = await tryEtcdctl(readonlyAddress, "put", "/foo", "baz");
+  assert.match(refused.stderr, /this proxy is readonly/);
+  const put = { method: "PUT", body: new URLSearchParams({ value: "1" }) };
+  assert.equal(await statusOf(`http://${proxyAddress}/v2/keys/x`, put), 201);
+  assert.equal(await statusOf(`http://${readonlyAddress}/v2/keys/x`, put), 501);
+  assert.equal(await statusOf(`http://${readonlyAddress}/v2/keys/x`), 200);
+  const own = await (await fetch(`http://${proxyAddress}/v2/config/local/proxy`)).json();
+  assert.deepEqual(own.endpoints.sort(), cluster.endpoints.map((endpoint) => `http://${endpoint}`).sort());
+  return proxyAddress;
+}
 
 etcdctlTest(
   "a proxy uses TLS with both clients and members, including members with unverified certificates",
@@ -119,94 +133,85 @@ Deno.test("a proxy whose cluster is unavailable answers 503, and finds the clust
   });
 });
 
-etcdctlTest("the tutorial's grpc-proxy supports failover, namespaces and cached reads", async () => {
-  await withClusterAndBench(3, async (cluster, bench) => {
-    const [[plain], [named]] = freePorts(2) as [[number, number], [number, number]];
-    const endpoints = cluster.endpoints.join(",");
-    const start = async (port: number, ...more: string[]) => {
-      // deno-fmt-ignore
-      const proxy = bench.member([
+/**
+ * The tutorial's put, namespaces and cached reads.
+ * @returns its address.
+ */
+async function checkGrpcProxy(cluster: TestCluster, bench: Bench): Promise<string> {
+  const [[plain], [named]] = freePorts(2) as [[number, number], [number, number]];
+  const endpoints = cluster.endpoints.join(",");
+  const start = async (port: number, ...more: string[]) => {
+    // deno-fmt-ignore
+    const proxy = bench.member([
         "grpc-proxy", "start", `--endpoints=${endpoints}`, `--listen-addr=127.0.0.1:${port}`,
         `--advertise-client-url=127.0.0.1:${port}`, ...more,
       ]);
-      await proxy.printed(/ready to proxy client requests/);
-    };
-    await start(plain);
-    await start(named, "--namespace", "team/");
-    const proxyAddress = `127.0.0.1:${plain}`, team = `127.0.0.1:${named}`;
+    await proxy.printed(/ready to proxy client requests/);
+  };
+  await start(plain);
+  await start(named, "--namespace", "team/");
+  const proxyAddress = `127.0.0.1:${plain}`, team = `127.0.0.1:${named}`;
 
-    // The tutorial: put at the proxy, get at another member.
-    assert.equal(await etcdctl(`http://${proxyAddress}`, "put", "/foo", "bar"), "OK\n");
-    const got = await etcdctl(`http://${cluster.endpoint(1)}`, "--prefix", "--keys-only=false", "get", "/");
-    assert.equal(got, "/foo\nbar\n");
+  // The tutorial: put at the proxy, get at another member.
+  assert.equal(await etcdctl(`http://${proxyAddress}`, "put", "/foo", "bar"), "OK\n");
+  const got = await etcdctl(`http://${cluster.endpoint(1)}`, "--prefix", "--keys-only=false", "get", "/");
+  assert.equal(got, "/foo\nbar\n");
 
-    // Keys of the namespace have no prefix inside it, and have the prefix outside.
-    assert.equal(await etcdctl(team, "put", "a", "1"), "OK\n");
-    assert.equal(await etcdctl(team, "put", "b", "2"), "OK\n");
-    assert.equal(await etcdctl(team, "get", "", "--from-key"), "a\n1\nb\n2\n");
-    assert.equal(await etcdctl(proxyAddress, "get", "team/", "--prefix"), "team/a\n1\nteam/b\n2\n");
-    const txn = 'value("a") = "1"\n\nput c 3\nget a\n\nput d 4\n\n';
-    assert.equal(await etcdctlWithInput(team, txn, "txn"), "SUCCESS\n\nOK\n\na\n1\n");
-    assert.equal(await etcdctl(team, "del", "", "--from-key", "--prev-kv"), "3\na\n1\nb\n2\nc\n3\n");
-    assert.equal(await etcdctl(proxyAddress, "get", "/", "--prefix"), "/foo\nbar\n");
+  // Keys of the namespace have no prefix inside it, and have the prefix outside.
+  assert.equal(await etcdctl(team, "put", "a", "1"), "OK\n");
+  assert.equal(await etcdctl(team, "put", "b", "2"), "OK\n");
+  assert.equal(await etcdctl(team, "get", "", "--from-key"), "a\n1\nb\n2\n");
+  assert.equal(await etcdctl(proxyAddress, "get", "team/", "--prefix"), "team/a\n1\nteam/b\n2\n");
+  const txn = 'value("a") = "1"\n\nput c 3\nget a\n\nput d 4\n\n';
+  assert.equal(await etcdctlWithInput(team, txn, "txn"), "SUCCESS\n\nOK\n\na\n1\n");
+  assert.equal(await etcdctl(team, "del", "", "--from-key", "--prev-kv"), "3\na\n1\nb\n2\nc\n3\n");
+  assert.equal(await etcdctl(proxyAddress, "get", "/", "--prefix"), "/foo\nbar\n");
 
-    // A serializable read is answered from the cache, until this proxy writes in its range.
-    const read = { key: utf8("/foo"), serializable: true };
-    await withClient(proxyAddress, async (client) => {
-      const first = await client.call(KV.method.range, read);
-      await etcdctl(cluster.endpoint(0), "put", "elsewhere", "1");
-      const again = await client.call(KV.method.range, read);
-      assert.equal(again.header!.revision, first.header!.revision);
-      await client.call(KV.method.put, { key: utf8("/foo"), value: utf8("new") });
-      const after = await client.call(KV.method.range, read);
-      assert.equal(new TextDecoder().decode(after.kvs[0]!.value), "new");
-    });
-
-    // It lists only itself, so that clients stay connected to it.
-    assert.match(
-      await etcdctl(proxyAddress, "member", "list"),
-      new RegExp(`, started, .*, , ${proxyAddress}, false\n$`),
-    );
-
-    for (const at of [0, 1]) {
-      await cluster.processes[at]!.kill();
-      // A request forwarded to a leader that died is lost, as with real etcd; the next one succeeds.
-      await eventually("a put through the remaining members", () => {
-        return etcdctl(proxyAddress, "--command-timeout=1s", "put", "during", String(at));
-      });
-      await cluster.launch(at).ready();
-    }
-    const health = await fetch(`http://${proxyAddress}/health`);
-    assert.equal(await health.text(), '{"health":"true"}');
+  // A serializable read is answered from the cache, until this proxy writes in its range.
+  const read = { key: utf8("/foo"), serializable: true };
+  await withClient(proxyAddress, async (client) => {
+    const first = await client.call(KV.method.range, read);
+    await etcdctl(cluster.endpoint(0), "put", "elsewhere", "1");
+    const again = await client.call(KV.method.range, read);
+    assert.equal(again.header!.revision, first.header!.revision);
+    await client.call(KV.method.put, { key: utf8("/foo"), value: utf8("new") });
+    const after = await client.call(KV.method.range, read);
+    assert.equal(new TextDecoder().decode(after.kvs[0]!.value), "new");
   });
-});
 
-etcdctlTest("the gateway forwards TCP traffic unchanged", async () => {
-  await withClusterAndBench(1, async (cluster, bench) => {
-    const [[port]] = freePorts(1) as [[number, number]];
-    const [[dead]] = freePorts(1) as [[number, number]];
-    // deno-fmt-ignore
-    const gateway = bench.member([
+  // It lists only itself, so that clients stay connected to it.
+  assert.match(
+    await etcdctl(proxyAddress, "member", "list"),
+    new RegExp(`, started, .*, , ${proxyAddress}, false\n$`),
+  );
+  return proxyAddress;
+}
+
+/** It forwards TCP traffic unchanged. */
+async function checkGateway(cluster: TestCluster, bench: Bench): Promise<void> {
+  const [[port]] = freePorts(1) as [[number, number]];
+  const [[dead]] = freePorts(1) as [[number, number]];
+  // deno-fmt-ignore
+  const gateway = bench.member([
       "gateway", `--listen-addr=127.0.0.1:${port}`, "start",
       `--endpoints=127.0.0.1:${dead},${cluster.endpoint(0)}`,
     ]);
-    await gateway.printed(/ready to proxy client requests/);
+  await gateway.printed(/ready to proxy client requests/);
 
-    assert.equal(await etcdctl(`127.0.0.1:${port}`, "put", "a", "b"), "OK\n");
-    assert.equal(await statusOf(`http://127.0.0.1:${port}/health`), 200);
+  assert.equal(await etcdctl(`127.0.0.1:${port}`, "put", "a", "b"), "OK\n");
+  assert.equal(await statusOf(`http://127.0.0.1:${port}/health`), 200);
 
-    const self = await bench.member([
-      "gateway",
-      "start",
-      `--listen-addr=127.0.0.1:${port}`,
-      `--endpoints=127.0.0.1:${port}`,
-    ]).ended;
-    assert.match(self.output, /^error: an endpoint should not resolve to the gateway listen addr/);
-    const invalid = await bench.member(["grpc-proxy", "start", "--endpoints=nowhere"]).ended;
-    assert.match(invalid.output, /^error: endpoint "nowhere": .*write it as 127.0.0.1:2379/);
-    assert.match((await bench.member(["grpc-proxy", "begin"]).ended).output, /unknown command "begin"/);
-  });
-});
+  const self = await bench.member([
+    "gateway",
+    "start",
+    `--listen-addr=127.0.0.1:${port}`,
+    `--endpoints=127.0.0.1:${port}`,
+  ]).ended;
+  assert.match(self.output, /^error: an endpoint should not resolve to the gateway listen addr/);
+  const invalid = await bench.member(["grpc-proxy", "start", "--endpoints=nowhere"]).ended;
+  assert.match(invalid.output, /^error: endpoint "nowhere": .*write it as 127.0.0.1:2379/);
+  assert.match((await bench.member(["grpc-proxy", "begin"]).ended).output, /unknown command "begin"/);
+}
 
 toolTest(
   ["etcd", "etcdctl"],

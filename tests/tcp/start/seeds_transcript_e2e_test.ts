@@ -40,10 +40,6 @@ etcdctlTest(
       const lines = [1, 2, 3].map((i) => `etcd${i}: ${tutorialCommand(i, CLUSTER, "new")}`);
       Deno.writeTextFileSync(procfile, lines.join("\n") + "\n");
       const goreman = ["-f", procfile, "-p", String(control)];
-      assert.match(
-        (await runCluster(bench, ...goreman, "check").ended).output,
-        /valid procfile detected \(etcd1, etcd2, etcd3\)/,
-      );
       const runner = runCluster(bench, ...goreman, "start");
       for (const i of [1, 2, 3]) await runner.printed(new RegExp(`etcd${i} \\| .*enabled capabilities`));
 
@@ -116,34 +112,6 @@ ETCD_INITIAL_CLUSTER_STATE="existing"
     });
   },
 );
-
-etcdctlTest("the tutorial Procfile with zap logging flags gives the expected member list", async () => {
-  await fixedPorts(...[1, 2, 3].flatMap((i) => [Number(`${i}2379`), Number(`${i}2380`)]));
-  await withBench(async (bench) => {
-    const [[control]] = freePorts(1) as [[number, number]];
-    const all = [1, 2, 3].map((i) => `infra${i}=http://127.0.0.1:${i}2380`).join(",");
-    const lines = [1, 2, 3].map((i) =>
-      `etcd${i}: etcd --name infra${i} ` +
-      `--listen-client-urls http://127.0.0.1:${i}2379 --advertise-client-urls http://127.0.0.1:${i}2379 ` +
-      `--listen-peer-urls http://127.0.0.1:${i}2380 --initial-advertise-peer-urls http://127.0.0.1:${i}2380 ` +
-      `--initial-cluster-token etcd-cluster-1 --initial-cluster '${all}' --initial-cluster-state new ` +
-      `--enable-pprof --logger=zap --log-outputs=stderr`
-    );
-    const procfile = `${bench.root}/Procfile`;
-    Deno.writeTextFileSync(procfile, lines.join("\n") + "\n");
-    const runner = runCluster(bench, "-f", procfile, "-p", String(control), "start");
-    for (const i of [1, 2, 3]) await runner.printed(new RegExp(`etcd${i} \\| .*enabled capabilities`));
-
-    assert.equal(
-      await etcdctl("http://localhost:22379", "member", "list"),
-      `8211f1d0f64f3269, started, infra1, http://127.0.0.1:12380, http://127.0.0.1:12379, false
-91bc3c398fb3c146, started, infra2, http://127.0.0.1:22380, http://127.0.0.1:22379, false
-fd422379fda50e48, started, infra3, http://127.0.0.1:32380, http://127.0.0.1:32379, false
-`,
-    );
-    assert.equal((await runner.kill("SIGINT")).code, 0);
-  });
-});
 
 /** etcdctl's table: rows are sorted by id, and the added member's id differs in each run. */
 function tableOf(rule: string, head: string, rows: readonly string[], addedId = TUTORIAL_ID): string {

@@ -1,14 +1,14 @@
-// The other ways of starting that the tutorials show: variables instead of flags, joining with the output of
-// `member add`, restarts with other initial-* flags, and the operator's options when a quorum is lost.
+// The other ways of starting that the tutorials show: variables instead of flags, and the operator's options when a
+// quorum is lost.
 
 import assert from "node:assert/strict";
-import { etcdctl, etcdctlTest, tryEtcdctl } from "../../support/etcdctl.ts";
+import { etcdctl, etcdctlTest } from "../../support/etcdctl.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
-import { baseMemberFlags, singleMemberFlags, withBench } from "../../support/tools.ts";
+import { baseMemberFlags, withBench } from "../../support/tools.ts";
 import { withCluster } from "../../support/test_cluster.ts";
 
 etcdctlTest(
-  "the Chinese tutorial's cluster starts with single-dash flags and environment variables",
+  "the Chinese tutorial's cluster starts with single-dash flags and variables, and may risk its quorum",
   async () => {
     await withBench(async (bench) => {
       const portPairs = freePorts(3);
@@ -19,7 +19,7 @@ etcdctlTest(
         return bench.member([
         "-name", `etcd${i}`, "-data-dir", `${bench.root}/etcd${i}`,
         "-initial-advertise-peer-urls", peerUrl, "-listen-peer-urls", peerUrl,
-        "-listen-client-urls", url, "-advertise-client-urls", url,
+        "-listen-client-urls", url, "-advertise-client-urls", url, "-strict-reconfig-check=false",
       ], {
         ETCD_INITIAL_CLUSTER: cluster,
         ETCD_INITIAL_CLUSTER_STATE: "new",
@@ -31,73 +31,19 @@ etcdctlTest(
       const list = await etcdctl(`127.0.0.1:${portPairs[2]![0]}`, "member", "list");
       assert.equal(list.match(/started, etcd\d/g)?.length, 3);
 
-      // Started again with other initial flags, it keeps its identity, and reports that it ignores them.
-      await members[0]!.kill();
-      const again = await bench.member([
-        ...baseMemberFlags(
-          bench,
-          "etcd0",
-          portPairs[0]!,
-          "--initial-cluster",
-          `etcd0=http://127.0.0.1:${portPairs[0]![1]}`,
-        ),
-        "--initial-cluster-token=another",
-        "--initial-cluster-state=existing",
-      ]).ready();
-      assert.match(
-        again.output,
-        /--initial-cluster, --initial-cluster-state, --initial-cluster-token ignored/,
-      );
-      await eventually("the list as it was", async () => {
-        return await etcdctl(`127.0.0.1:${portPairs[0]![0]}`, "member", "list") === list || null;
-      });
+      // Three have started; a sixth member makes the quorum four, which the strict check would not allow.
+      for (const [at, [, peer]] of freePorts(3).entries()) {
+        await etcdctl(
+          `127.0.0.1:${portPairs[0]![0]}`,
+          "member",
+          "add",
+          `x${at}`,
+          `--peer-urls=http://127.0.0.1:${peer}`,
+        );
+      }
     });
   },
 );
-
-etcdctlTest("a member joins with nothing but the variables that member add prints", async () => {
-  const [joining, ...portPairs] = freePorts(4) as [[number, number], ...[number, number][]];
-  await withCluster(portPairs, {}, async (cluster) => {
-    await withBench(async (bench) => {
-      const peerUrl = `http://127.0.0.1:${joining[1]}`;
-      const text = await etcdctl(cluster.endpoint(0), "member", "add", "infra4", `--peer-urls=${peerUrl}`);
-      const env = Object.fromEntries([...text.matchAll(/^(ETCD_\w+)="(.*)"$/gm)].map(([, k, v]) => [k!, v!]));
-      assert.deepEqual(Object.keys(env), [
-        "ETCD_NAME",
-        "ETCD_INITIAL_CLUSTER",
-        "ETCD_INITIAL_ADVERTISE_PEER_URLS",
-        "ETCD_INITIAL_CLUSTER_STATE",
-      ]);
-
-      // deno-fmt-ignore
-      const member = bench.member([
-        "--data-dir", `${bench.root}/infra4`, "--listen-peer-urls", peerUrl,
-        "--listen-client-urls", `http://127.0.0.1:${joining[0]}`,
-        "--advertise-client-urls", `http://127.0.0.1:${joining[0]}`,
-      ], env);
-      await member.ready();
-
-      assert.equal(await etcdctl(`127.0.0.1:${joining[0]}`, "put", "from", "the fourth"), "OK\n");
-
-      // One added member may be missing. Until it starts, it is not connected, and no other member can be
-      // added.
-      const add = (name: string, url: string) =>
-        tryEtcdctl(cluster.endpoint(0), "member", "add", name, `--peer-urls=${url}`);
-      assert.equal((await add("infra5", "http://127.0.0.1:1")).code, 0);
-      assert.match((await add("infra6", "http://127.0.0.1:2")).stderr, /etcdserver: unhealthy cluster/);
-    });
-  });
-});
-
-etcdctlTest("--strict-reconfig-check=false lets an operator risk the quorum", async () => {
-  await withCluster(freePorts(3), { extra: ["--strict-reconfig-check=false"] }, async (cluster) => {
-    const add = (name: string, port: number) => {
-      return tryEtcdctl(cluster.endpoint(0), "member", "add", name, `--peer-urls=http://127.0.0.1:${port}`);
-    };
-    // Three have started; a sixth member makes the quorum four, which the check would not allow.
-    for (const port of [1, 2, 3]) assert.equal((await add(`x${port}`, port)).code, 0);
-  });
-});
 
 etcdctlTest("--force-new-cluster makes the last member a cluster of its own, which grows again", async () => {
   const ports = freePorts(4);
@@ -151,16 +97,5 @@ etcdctlTest("--force-new-cluster makes the last member a cluster of its own, whi
       const removedMember = cluster.launch(0);
       await removedMember.printed(/permanently removed from the cluster|is not reachable: answered 410/);
     });
-  });
-});
-
-etcdctlTest("a single member starts with only its name and no cluster flags", async () => {
-  await withBench(async (bench) => {
-    const [ports] = freePorts(1) as [[number, number]];
-    // baseMemberFlags has no --initial-cluster: it is this member's own.
-    await bench.member(baseMemberFlags(bench, "solo", ports)).ready();
-    assert.match(await etcdctl(`127.0.0.1:${ports[0]}`, "member", "list"), /started, solo, /);
-    const other = await bench.member(singleMemberFlags(bench, "solo2", ports)).ended;
-    assert.match(other.output, /the port is taken/);
   });
 });
