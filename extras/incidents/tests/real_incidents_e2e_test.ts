@@ -1,6 +1,6 @@
 // Incidents on real processes, solved with the real etcdctl. A way takes most of a minute, so a usual run
-// plays two of them; `deno test -A --no-check extras/incidents/tests/real_incidents_e2e_test.ts -- --all` plays
-// every way through every case, with our members and with etcd.
+// plays one with our members, and types one into a shell with etcd. `./flotilla test soak` plays every way
+// through every case, with both.
 
 import assert from "node:assert/strict";
 import denoJson from "../../../deno.json" with { type: "json" };
@@ -24,16 +24,11 @@ import { IS_LONG_FORM } from "#tests/support/long_form.ts";
 /** Before the prompt, a drill starts its members, fills them, and waits half a minute in real time. */
 const PREPARATION_MS_MAX = 300_000;
 const MEMBERS = ["our members", "etcd"] as const;
-/** With which members a usual run plays the shortest way of a case. */
-const USUAL: Readonly<Record<string, (typeof MEMBERS)[number]>> = {
-  "quota-full": "our members",
-  "two-members": "etcd",
-};
 
 for (const incident of readCases()) {
   for (const members of MEMBERS) {
     for (const way of incident.ways) {
-      const isUsual = USUAL[incident.slug] === members && way.kind === "shortest";
+      const isUsual = incident.slug === "two-members" && members === "our members" && way.kind === "shortest";
       if (!IS_LONG_FORM && !isUsual) continue;
       const { needs } = incident.incident;
       if (needs === "etcd" && members !== "etcd") continue;
@@ -109,6 +104,9 @@ toolTest(
   },
 );
 
+const QUOTA_SOLUTION = readCases(["quota-full"])[0]!.ways.find(({ kind }) => kind === "shortest")!.steps
+  .flatMap((step) => step.kind === "command" ? step.line : []).join("; ");
+
 /** The folders of drills in this one, and the processes that work in them. */
 function left(folder: string): readonly string[] {
   const folders = [...Deno.readDirSync(folder)].map(({ name }) => name).filter((name) =>
@@ -127,7 +125,7 @@ function left(folder: string): readonly string[] {
 
 toolTest(
   [LINUX, "etcdctl", "etcd", "bash", "script"],
-  "a drill hands over to the user's shell, and leaves nothing",
+  "a drill hands over to the user's shell, is solved there, and leaves nothing",
   async () => {
     await drillsEnded();
     const folder = Deno.makeTempDirSync({ prefix: "flotilla-tcp-" });
@@ -146,6 +144,8 @@ toolTest(
       await drill.printed(/database space exceeded[^]*infra1\$/, PREPARATION_MS_MAX);
       await type("sudo etcdctl --endpoints=localhost:2379 alarm list");
       await drill.printed(/alarm:NOSPACE/);
+      await type(QUOTA_SOLUTION);
+      await drill.printed(/Solved after/, PREPARATION_MS_MAX);
       await type("ssh infra2 hostname; ssh elsewhere hostname");
       await drill.printed(/[\r\n]infra2\r[^]*Could not resolve hostname elsewhere/);
       await type("ssh infra2");
@@ -154,8 +154,8 @@ toolTest(
       await drill.printed(/inactive[^]*not of this drill/);
       await type("exit");
       await type("exit");
-      const { output } = await drill.ended;
-      assert.match(output, /not solved/);
+      const { code, output } = await drill.ended;
+      assert.equal(code, 0, output);
     } finally {
       await drill.kill("SIGTERM");
     }
@@ -167,6 +167,7 @@ toolTest(
       reading.report.commands.map(({ machine, line }) => `${machine}$ ${line}`),
       [
         "infra1$ sudo etcdctl --endpoints=localhost:2379 alarm list",
+        `infra1$ ${QUOTA_SOLUTION}`,
         "infra1$ ssh infra2 hostname; ssh elsewhere hostname",
         "infra1$ ssh infra2",
         "infra2$ systemctl stop etcd; systemctl is-active etcd; pkill etcd",
@@ -204,6 +205,7 @@ if (canHaveOwnMounts()) {
         output,
         /a disk of 256 MB[^]* 100% .*infra1\n\* \* \* \* \* true\n\d+ proxy\nno space left on device/,
       );
+      assert.match(output, /not solved/);
       assert.match(output, /truncate -s 0 \.\/var\/log/);
       assert.deepEqual(left(folder), []);
       Deno.removeSync(folder, { recursive: true });
@@ -216,9 +218,9 @@ toolTest([LINUX, "etcdctl", "bash"], "a drill that is killed leaves nothing eith
   const folder = Deno.makeTempDirSync({ prefix: "flotilla-tcp-" });
   // Without the launcher, so that SIGKILL reaches the drill itself.
   const command = ["run", ...denoArguments("incident", Deno.execPath())];
-  const drill = new MemberProcess(Deno.execPath(), [...command, "quota-full"], { TMPDIR: folder });
+  const drill = new MemberProcess(Deno.execPath(), [...command, "two-members"], { TMPDIR: folder });
   await drill.printed(/Starting the clients/);
-  assert.ok(left(folder).length >= 4, "a folder, and a process on each machine");
+  assert.ok(left(folder).length >= 3, "a folder, and a process on each machine");
 
   await drill.kill("SIGKILL");
 
