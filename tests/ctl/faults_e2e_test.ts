@@ -36,16 +36,17 @@ Deno.test("a write passes over endpoints that are closed or frozen, and a watch 
 Deno.test("a timeout says whether nothing listens or the quorum is lost", () =>
   withBench(async (bench) => {
     const [ports, [unused]] = freePorts(2) as [[number, number], [number, number]];
-    const ctl = (...words: string[]) => runTask(["ctl", `--endpoints=127.0.0.1:${ports[0]}`, ...words]);
+    const endpoints = `--endpoints=127.0.0.1:${ports[0]}`;
+    const ctl = (...words: string[]) => run(CTL, [endpoints, ...words]);
     const get = () => ctl("--command-timeout=1s", "get", "k");
 
-    const absent = await get();
+    const absent = await runTask(["ctl", endpoints, "--command-timeout=1s", "get", "k"]);
     await bench.member(singleMemberFlags(bench, "solo", ports)).ready();
     await ctl("--command-timeout=60s", "member", "add", "second", `--peer-urls=http://127.0.0.1:${unused}`);
 
     assert.match(absent.stderr, /^Nothing listens at .* member\nError: context deadline exceeded\n$/);
     assert.equal(absent.code, 1);
-    await eventually("the hint", async () => /has no leader: a majority/.exec((await get()).stderr));
+    await eventually("the hint", async () => /has no leader: a majority/.exec((await get()).error));
   }));
 
 Deno.test("what only the real etcdctl has is refused by name", async () => {

@@ -9,15 +9,16 @@ import { lossName } from "#core/teaching/sizing/losses.ts";
 import { clientRow, clientTable } from "#core/teaching/sizing/model/client_view.ts";
 import { describeText } from "#core/teaching/sizing/model/description.ts";
 import { realCommands } from "#core/teaching/sizing/real_commands.ts";
+import { pathOf } from "#workers/command/project.js";
 import { toolTest } from "../support/programs.ts";
-import { runTask, TASK } from "../support/task.ts";
+import { runCommand } from "../support/task.ts";
 import { IS_LONG_FORM } from "../support/long_form.ts";
 
 /** Runs a script in a shell that has `flotilla` on its path. */
 async function pasted(script: string): Promise<string> {
   const folder = await Deno.makeTempDir();
   try {
-    const command = [Deno.execPath(), ...TASK].map((word) => shellWord(word)).join(" ");
+    const command = shellWord(pathOf("flotilla"));
     await Deno.writeTextFile(`${folder}/flotilla`, `#!/bin/sh\nexec ${command} "$@"\n`, { mode: 0o755 });
     const env = { PATH: `${folder}:${Deno.env.get("PATH")}` };
     const { stdout, stderr } = await new Deno.Command("sh", { args: ["-c", script], env }).output();
@@ -81,7 +82,7 @@ toolTest(
     const line =
       "sizing --keys 3k --value-bytes 3000 --writes 100 --retention none --quota 13.5MB --measure 2m";
 
-    const { code, stdout, stderr } = await runTask([...line.split(" "), "--etcd", "etcd", "--json"]);
+    const { code, stdout, stderr } = await runCommand([...line.split(" "), "--etcd", "etcd", "--json"]);
 
     assert.equal(code, 0, stderr);
     const { liveBytes, peakBytes, secondsUntilQuota, diskBytes } = JSON.parse(stdout).measuredCapacity;

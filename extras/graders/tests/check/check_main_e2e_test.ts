@@ -119,17 +119,19 @@ Deno.test("--new creates a starter project and prints the command that checks it
   try {
     const names = [...Deno.readDirSync(LANGUAGES)].map(({ name }) => name);
     for (const name of names) {
-      // The printed command depends on the launcher.
-      const { code, stdout: out, stderr: err } = await runTask(["check", "--new", name, name], {
-        cwd: folder,
-      });
+      // The printed command depends on the launcher, which one language is enough to show.
+      const run = name === names[0] ? runTask : runCommand;
+      const { code, stdout: out, stderr: err } = await run(["check", "--new", name, name], { cwd: folder });
       const file = /^Write it in (\S+), and check it:$/m.exec(out)?.[1];
 
       assert.equal(code, 0, err);
       assert.match(await Deno.readTextFile(`${folder}/${name}/${file}`), /Write Raft here/);
       assert.match(await Deno.readTextFile(`${folder}/${name}/.gitignore`), /^\/runs$/m);
       const commands = [`deno task --config ${ROOT}deno.json check`, `${ROOT}flotilla check`];
-      assert.ok(commands.some((command) => out.replaceAll("'", "").includes(command)), out);
+      assert.ok(
+        run !== runTask || commands.some((command) => out.replaceAll("'", "").includes(command)),
+        out,
+      );
     }
     assert.ok(names.length >= 6);
     assert.match(

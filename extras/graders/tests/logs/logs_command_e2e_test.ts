@@ -1,8 +1,8 @@
 // `deno task logs`: what it prints, and its exit codes.
 
 import assert from "node:assert/strict";
-import { TASK } from "#tests/support/task.ts";
 import { singleMemberFlags, toolTest, withBench } from "#tests/support/tools.ts";
+import { denoArguments } from "#workers/command/deno_arguments.js";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 
 interface Done {
@@ -13,7 +13,7 @@ interface Done {
 
 async function logs(text: string | Uint8Array, ...args: readonly string[]): Promise<Done> {
   const command = new Deno.Command(Deno.execPath(), {
-    args: [...TASK, "logs", "-", ...args],
+    args: ["run", ...denoArguments("logs", Deno.execPath()), "-", ...args],
     stdin: "piped",
     stdout: "piped",
     stderr: "piped",

@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { playShared } from "#workers/tools/run/main.ts";
-import { runTask } from "#tests/support/task.ts";
+import { runCommand } from "#tests/support/task.ts";
 
 async function writeRaft(folder: string, ...args: readonly string[]) {
-  const { code, stdout, stderr } = await runTask(["write-raft", ...args], { cwd: folder });
+  const { code, stdout, stderr } = await runCommand(["write-raft", ...args], { cwd: folder });
   return { code, out: stdout, err: stderr };
 }
 
