@@ -26,17 +26,24 @@ Deno.test("members are added behind relays, wiped and replaced, and a restart re
     await writes(terminal.url(1));
     assert.ok((await put(terminal.url(3))).error, "the added member is cut off");
     await terminal.ok("heal");
+    await terminal.ok("add", "--learner");
     await enableAuth(terminal.url(3));
     await terminal.ok("wipe", "infra1");
     await terminal.refuses(["recover", "A"], /infra1 has lost its data/);
     await first.kill("SIGINT");
 
     const second = await terminal.ready(...flags);
-    assert.deepEqual(await membersOf(terminal), ["infra1 A stopped", "infra2 B", "infra3 lon"]);
+    assert.deepEqual(await membersOf(terminal), [
+      "infra1 A stopped",
+      "infra2 B",
+      "infra3 lon",
+      "infra4 A learner",
+    ]);
     await terminal.refuses(["remove", "infra1"], /authentication is on; .*--user root:PASSWORD/);
     await terminal.refuses(["remove", "infra1", "--user", "root:no"], /authentication failed/);
     const user = `--user=root:${ROOT_LOGIN.password}`;
     await terminal.ok("remove", "infra1", user);
+    await terminal.ok("remove", "infra4", user);
     await terminal.ok("add", "--learner", user);
     assert.deepEqual(await membersOf(terminal), ["infra1 A learner", "infra2 B", "infra3 lon"]);
     await terminal.ok("wipe", "B");
@@ -46,17 +53,6 @@ Deno.test("members are added behind relays, wiped and replaced, and a restart re
       (await terminal.start(...flags).ended).output,
       /the data of infra2 is gone, .* not a quorum; move cluster-/,
     );
-  }));
-
-Deno.test("a cluster with a learner restarts with authentication on", () =>
-  withBench(async (bench) => {
-    const terminal = new Terminal(bench), first = await terminal.ready("--sites", "1+1L");
-    await enableAuth(terminal.url(1));
-    await first.kill("SIGINT");
-
-    await terminal.ready("--sites", "1+1L");
-
-    assert.deepEqual(await membersOf(terminal), ["infra1 A", "infra2 B learner"]);
   }));
 
 Deno.test("a member that is removed by hand stays out, and one that is added by hand rules out partitions", () =>
@@ -90,35 +86,31 @@ Deno.test("a member that is removed by hand stays out, and one that is added by 
     await terminal.ok("isolate", "infra1");
   }));
 
-for (const strangers of [[1], [1, 2, 3]]) {
-  Deno.test(`another cluster's data in ${strangers.length} of 3 directories is named, and no member is dropped`, () =>
-    withBench(async (bench) => {
-      const terminal = new Terminal(bench), folder = `${bench.root}/cluster-3-${terminal.firstPort}.flotilla`;
-      const ports = freePorts(1)[0]!;
-      for (const name of strangers.map((number) => `infra${number}`)) {
-        const lone = bench.member(baseMemberFlags(bench, name, ports, `--data-dir=${folder}/${name}.etcd`));
-        await lone.printed(/ready to serve/);
-        if (name === "infra2") {
-          await retryRequest(`http://127.0.0.1:${ports[0]}`, "/v3/kv/put", { key: "aw==" });
-        }
-        await lone.kill("SIGINT");
+// foreign_data_e2e_test.ts has the cases with fewer such directories.
+Deno.test("other clusters' data in every directory is named, and no member is dropped", () =>
+  withBench(async (bench) => {
+    const terminal = new Terminal(bench), folder = `${bench.root}/cluster-2-${terminal.firstPort}.flotilla`;
+    const ports = freePorts(1)[0]!, strangers = ["infra1", "infra2"];
+    for (const name of strangers) {
+      const lone = bench.member(baseMemberFlags(bench, name, ports, `--data-dir=${folder}/${name}.etcd`));
+      await lone.printed(/ready to serve/);
+      if (name === "infra2") {
+        await retryRequest(`http://127.0.0.1:${ports[0]}`, "/v3/kv/put", { key: "aw==" });
       }
+      await lone.kill("SIGINT");
+    }
 
-      const runner = terminal.start();
-      await runner.printed(/is ready|error: /);
+    const runner = terminal.start("--members=2");
+    await runner.printed(/is ready|error: /);
 
-      assert.doesNotMatch(runner.output, /was removed|is ready/);
-      const { code, output } = await runner.ended;
-      assert.equal(code, 1);
-      const advised = [...output.split("\nerror: ")[1]!.matchAll(/(\S+\.etcd) \((no keys|1 key)/g)];
-      const named = advised.map(([, path]) => `${bench.root}/${path}`);
-      assert.deepEqual(
-        advised.map(([, , held]) => held),
-        strangers.map((number) => number === 2 ? "1 key" : "no keys"),
-      );
-      assert.deepEqual(named, strangers.map((number) => `${folder}/infra${number}.etcd`));
-      for (const path of named) Deno.renameSync(path, `${path}.old`);
-      await terminal.ready();
-      assert.deepEqual(await membersOf(terminal), ["infra1 A", "infra2 A", "infra3 A"]);
-    }));
-}
+    assert.doesNotMatch(runner.output, /was removed|is ready/);
+    const { code, output } = await runner.ended;
+    assert.equal(code, 1);
+    const advised = [...output.split("\nerror: ")[1]!.matchAll(/(\S+\.etcd) \((no keys|1 key)/g)];
+    const named = advised.map(([, path]) => `${bench.root}/${path}`);
+    assert.deepEqual(advised.map(([, , held]) => held), ["no keys", "1 key"]);
+    assert.deepEqual(named, strangers.map((name) => `${folder}/${name}.etcd`));
+    for (const path of named) Deno.renameSync(path, `${path}.old`);
+    await terminal.ready("--members=2");
+    assert.deepEqual(await membersOf(terminal), ["infra1 A", "infra2 A"]);
+  }));
