@@ -59,10 +59,10 @@ const CHECKS: Readonly<Record<string, readonly Job[]>> = {
  * belongs to the first kind that fits.
  */
 const KINDS: readonly { readonly seconds: number; has(file: string): boolean }[] = [
-  { seconds: 120, has: opensPages },
-  { seconds: 50, has: startsPrograms },
-  { seconds: 110, has: runsPage },
-  { seconds: 110, has: () => true },
+  { seconds: 160, has: opensPages },
+  { seconds: 70, has: startsPrograms },
+  { seconds: 170, has: runsPage },
+  { seconds: 150, has: () => true },
 ];
 
 const BATCH_SECONDS_MIN = 25;

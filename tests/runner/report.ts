@@ -33,7 +33,7 @@ export class Report {
   }
 
   ended(job: Job, outcome: Outcome): void {
-    const { output, seconds } = outcome;
+    const { output, seconds, processorSeconds } = outcome;
     this.#running.delete(job);
     this.#ended.set(job, outcome);
     const { success } = outcome;
@@ -48,7 +48,10 @@ export class Report {
       for (const [line] of output.matchAll(/^skipped.*$/gm)) console.log(line);
     }
     const progress = `${this.#ended.size}/${this.#jobCount}`.padStart(7);
-    console.log(`${progress}  ${success ? "ok    " : "FAILED"} ${job.name}, ${formatSeconds(seconds)}`);
+    const used = processorSeconds === null ? "" : ` (${formatSeconds(processorSeconds)} of processor time)`;
+    console.log(
+      `${progress}  ${success ? "ok    " : "FAILED"} ${job.name}, ${formatSeconds(seconds)}${used}`,
+    );
     this.#restartSilenceTimer();
   }
 
