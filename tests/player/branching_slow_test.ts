@@ -87,7 +87,7 @@ Deno.test("a member whose worker starts ahead of a paused clock has not started 
 });
 
 Deno.test("a branch that has to start the historian has the whole disk of a crashed member", async () => {
-  for (let seed = 1; seed <= 12; seed++) {
+  for (let seed = 1; seed <= (IS_LONG_FORM ? 12 : 4); seed++) {
     using tab = new SimulatedTab(seed);
     await tab.load({ size: seed % 2 === 0 ? 1 : 3 });
     await tab.untilLed();

@@ -180,8 +180,7 @@ for (let seed = 1; seed <= (IS_LONG_FORM ? 60 : 1); seed++) {
     const prng = new Prng(seed), visitor = new Visitor(page, url, seed);
     const trail: string[] = [];
 
-    // Each step is taken at least twice.
-    for (const step of shuffled([...STEPS, ...STEPS], prng)) {
+    for (const step of shuffled(IS_LONG_FORM ? [...STEPS, ...STEPS] : [...STEPS], prng)) {
       trail.push(step);
       await visitor[step]();
       await visitor.check(trail.join(" "));

@@ -27,6 +27,7 @@ import {
 } from "#web/watch/state/sharing/offer.ts";
 import { readRunQuery } from "#workers/share/run_link.ts";
 import { SimulatedTab } from "../support/simulated_tab/tab.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 import { opened, storyOf } from "./seen.ts";
 
 /** The entries after which a live member takes a snapshot. */
@@ -195,7 +196,7 @@ async function assertListed(sender: Sender, context: string): Promise<string> {
 }
 
 Deno.test("a link holds no typed word that Share did not list, and by default no marked one", async () => {
-  for (let seed = 1; seed <= 12; seed++) {
+  for (let seed = 1; seed <= (IS_LONG_FORM ? 12 : 4); seed++) {
     using tab = new SimulatedTab(seed);
     const sender = new Sender(tab);
     await sender.load();

@@ -11,11 +11,11 @@ import { pictureOf, storyOf, throughLink } from "./seen.ts";
 import { BASIC_PRESSES, walk } from "./walk.ts";
 
 Deno.test("the player keeps its rules on many random walks", async () => {
-  for (let seed = 10; seed < (IS_LONG_FORM ? 2_010 : 15); seed++) await walk(seed);
+  for (let seed = 10; seed < (IS_LONG_FORM ? 2_010 : 12); seed++) await walk(seed);
 });
 
 Deno.test("a link tells the same story after wiped and full disks, handovers, bad links and across sites", async () => {
-  for (let seed = 1; seed <= (IS_LONG_FORM ? 60 : 4); seed++) {
+  for (let seed = 1; seed <= (IS_LONG_FORM ? 60 : 4); seed += IS_LONG_FORM ? 1 : 3) {
     using tab = new SimulatedTab(seed);
     await tab.load({
       ...planOfSeed(seed),

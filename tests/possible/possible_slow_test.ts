@@ -17,6 +17,7 @@ import { storyRun } from "#core/teaching/possible/story_run.ts";
 import { checkPicture, type ReachabilityVerdict } from "#core/teaching/possible/verdict.ts";
 import { electable } from "#core/teaching/possible/next_election.ts";
 import { completed } from "#core/teaching/possible/story.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 import { everyPicture } from "./every_message.ts";
 import { everyPictureByTerm, isNewer } from "./every_term.ts";
 
@@ -85,7 +86,7 @@ function play(picture: Picture, verdict: ReachabilityVerdict): void {
 
 Deno.test("the simulator reproduces pictures reported as possible", () => {
   const prng = new Prng(26);
-  for (let played = 0; played < 40;) {
+  for (let played = 0; played < (IS_LONG_FORM ? 40 : 12);) {
     const picture = drawPicture(prng);
     const verdict = checkPicture(picture, always);
     if (verdict.kind !== "possible") continue;

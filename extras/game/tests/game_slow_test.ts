@@ -8,6 +8,7 @@ import { OPEN_PLAY, ROUND_NAMES, ROUNDS } from "../core/rounds.ts";
 import { SEATS } from "../core/scene.ts";
 import { DELAY_MS, type TimedStep } from "../core/script.ts";
 import { explainOutcome, replayWith } from "../core/verdict.ts";
+import { IS_LONG_FORM } from "#tests/support/long_form.ts";
 
 const byRaft = () => null;
 
@@ -38,7 +39,7 @@ Deno.test("correct answers produce the same trace as a round without players", (
 
 Deno.test("correct answers match Raft and keep all invariants under random faults", () => {
   const kinds = new Set<string>();
-  for (let seed = 1; seed <= 12; seed++) {
+  for (let seed = 1; seed <= (IS_LONG_FORM ? 12 : 4); seed++) {
     const play = { script: OPEN_PLAY, faults: randomFaults(new Prng(seed)), untilMs: 4_000 };
 
     const played = replay({ ...play, seats: SEATS }, (question) => correctRuling(question).right);

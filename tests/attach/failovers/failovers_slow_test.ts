@@ -1,10 +1,10 @@
-// The recordings have a refused addition, and then four kinds of failover in turns. The short form replays each
-// recording in full once, and each kind once more with or without the runner.
+// The recordings have a refused addition, and then four kinds of failover in turns. The short form replays each kind
+// twice for each program, and once more with or without the runner.
 
 import { IS_LONG_FORM } from "../../support/long_form.ts";
 import { replayTest } from "./replay.ts";
 
-const WHOLE = ["addition", 30] as const;
+const WHOLE = ["addition", IS_LONG_FORM ? 30 : 8] as const;
 
 replayTest({ program: "flotilla", hasRunner: false, failovers: WHOLE });
 replayTest({ program: "etcd", hasRunner: true, failovers: WHOLE });

@@ -9,11 +9,11 @@ import { IS_LONG_FORM } from "../../support/long_form.ts";
 /** How many moves the search makes, and the stages at which they can end. The hints then lead on to the end. */
 const SEARCHES = {
   "commit/lose": [IS_LONG_FORM ? 3 : 2, ["open", "outOfReach", "reached"]],
-  "commit/keep": [IS_LONG_FORM ? 3 : 2, ["open"]],
-  "stale-leader/two": [3, ["open", "reached"]],
-  "tolerance/stairs": [7, ["open", "reached"]],
-  "two-sites/larger": [4, ["open", "reached"]],
-  "no-leader/only": IS_LONG_FORM ? [4, ["open", "reached"]] : [2, ["open"]],
+  "commit/keep": [IS_LONG_FORM ? 3 : 1, ["open"]],
+  "stale-leader/two": IS_LONG_FORM ? [3, ["open", "reached"]] : [2, ["open"]],
+  "tolerance/stairs": IS_LONG_FORM ? [7, ["open", "reached"]] : [3, ["open"]],
+  "two-sites/larger": [IS_LONG_FORM ? 4 : 2, ["open", "reached"]],
+  "no-leader/only": IS_LONG_FORM ? [4, ["open", "reached"]] : [1, ["open"]],
   "longest-outage/only": [IS_LONG_FORM ? 2 : 1, ["open", "reached"]],
 };
 const WALK_COUNT = IS_LONG_FORM ? 8 : 2;

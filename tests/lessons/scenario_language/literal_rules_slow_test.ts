@@ -8,6 +8,7 @@ import { literalPlan } from "#core/cluster/timeline/classic_scenarios/paper.ts";
 import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
 import { caseRun } from "#core/teaching/lessons/exam/case_runs.ts";
 import { drawCases, isScripted, isYes } from "#core/teaching/lessons/exam/cases.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 const at = (slug: string) => new RunBuilder(scriptedRun(MOMENTS.find((one) => one.slug === slug)!));
 const answersOf = ({ run }: RunBuilder) =>
@@ -85,8 +86,9 @@ Deno.test("the simulation of each exam case confirms its answer", () => {
 });
 
 Deno.test("changes of voters among crashes, cuts and snapshots break no invariant", () => {
+  const seedCount = IS_LONG_FORM ? 60 : 20;
   let changeCount = 0;
-  for (let seed = 1; seed <= 60; seed++) {
+  for (let seed = 1; seed <= seedCount; seed++) {
     const prng = new Prng(seed);
     const limits = { snapshotCount: 6, catchUpEntries: 1 };
     const builder = new RunBuilder({ ...literalPlan(5, 3), profile: "teaching", seed, limits });
@@ -110,5 +112,5 @@ Deno.test("changes of voters among crashes, cuts and snapshots break no invarian
     assert.equal(run.violation, null, `seed ${seed}`);
     changeCount += run.events.filter(({ event }) => event.kind === "config" && event.config.autoLeave).length;
   }
-  assert.ok(changeCount > 50, `${changeCount}`);
+  assert.ok(changeCount > seedCount * 5 / 6, `${changeCount}`);
 });

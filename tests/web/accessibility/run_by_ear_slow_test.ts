@@ -14,7 +14,7 @@ const ACTION_COUNT = 14;
 const PAUSES_MS = [1_400, 1_400, 4_000];
 const KEYS = ["x", "/registry/pods/default/web-1", "名字"];
 
-for (const [seed, size] of IS_LONG_FORM ? [[1, 3], [2, 3], [3, 4], [4, 5], [5, 5]] : [[1, 3], [4, 5]]) {
+for (const [seed, size] of IS_LONG_FORM ? [[1, 3], [2, 3], [3, 4], [4, 5], [5, 5]] : [[4, 5]]) {
   pageWalk(`each action and outcome is spoken, seed ${seed}`, seed, async ({ page, url }) => {
     const random = new Prng(seed);
     await page.goto(`${url}#/run?s=${seed}&n=${size}&p=teach&r=etcd&at=1500`);

@@ -14,6 +14,7 @@ import { plain } from "#web/text/rich.ts";
 import { situationOf } from "#core/cluster/frame/situation.ts";
 import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 import { PLAIN_STATE, stubGlobals } from "../../support/stub_globals.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 const FRAME_MS = 10;
 const PUT = putRequest({ key: utf8("y"), value: utf8("1") });
@@ -84,7 +85,7 @@ function randomAction({ sim }: SimRun, prng: Prng): ClusterAction {
 Deno.test("a headline is true at every frame of a random run", () => {
   using _globals = stubGlobals({ $state: PLAIN_STATE, requestAnimationFrame: () => 0 });
   const checked = new Map<string, number>();
-  for (let seed = 1; seed <= 24; seed++) {
+  for (let seed = 1; seed <= (IS_LONG_FORM ? 24 : 9); seed++) {
     const prng = new Prng(seed);
     const plan = { size: prng.between(3, 5), seed, rules: prng.pick(["etcd", "textbook"] as const) };
     const { run, play } = watch(plan);

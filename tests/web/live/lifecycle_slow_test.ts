@@ -13,7 +13,7 @@ const planOf = (seed: number, size = 3): ClusterPlan => ({ size, profile: "teach
 
 Deno.test("after overlapping operations, a reload brings back what was shown, and no worker is left over", async () => {
   const outcomes = new Set<string>();
-  for (let seed = 1; seed <= (IS_LONG_FORM ? 600 : 30); seed++) {
+  for (let seed = 1; seed <= (IS_LONG_FORM ? 600 : 10); seed++) {
     await shuffle(seed, outcomes).catch((cause) => Promise.reject(new Error(`seed ${seed}`, { cause })));
   }
 

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { nextToTimeOut } from "#core/cluster/frame/reading.ts";
 import { pageTest } from "../../support/in_process.ts";
 import { expect } from "../../support/shown.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 import { addressOf, settled } from "./fault_scenes.ts";
 import { frameOf, put } from "./staged_runs.ts";
 
@@ -43,7 +44,7 @@ pageTest("the default screen has a legend, and says why the first term is 2", "s
 });
 
 Deno.test("the member that is named to time out next keeps its name, and does time out first", () => {
-  for (let seed = 1; seed <= 12; seed++) {
+  for (let seed = 1; seed <= (IS_LONG_FORM ? 12 : 3); seed++) {
     const { run, leader, wait } = settled([5], { seed }), names = new Set();
     run.act({ kind: "crash", member: leader });
     wait(30);

@@ -9,6 +9,7 @@ import type { ClusterAction } from "#core/cluster/actions/actions.ts";
 import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { SimPicture } from "#workers/browser/simulated/sim_picture.ts";
+import { IS_LONG_FORM } from "#tests/support/long_form.ts";
 import { AccountedRun, put } from "./random_run.ts";
 import { TimingOracle } from "./timing_oracle.ts";
 import { Wire } from "./wire.ts";
@@ -40,7 +41,7 @@ Deno.test("so do they after a change of the whole cluster's timing", () => {
 
 Deno.test("each leader that equal timeouts elect has what broke the tie, and the wire confirms it", () => {
   const checked = new Set<string>();
-  for (let seed = 1; seed <= 60; seed++) {
+  for (let seed = 1; seed <= (IS_LONG_FORM ? 60 : 20); seed++) {
     const wire = new Wire(), oracle = new TimingOracle(wire, checked);
     const plan = { seed, size: seed % 3 === 0 ? 5 : 3, rules: "etcd", behaviour: BEHAVIOUR } as const;
     const { run, builder } = new AccountedRun(plan, wire.listener);
@@ -72,7 +73,7 @@ Deno.test("each leader that equal timeouts elect has what broke the tie, and the
 Deno.test("with loss and a slow heartbeat together, leaders that do not last have a cause", () => {
   const lossAndSlowHeartbeat = ({ act }: Scene) =>
     act([{ kind: "timing", settings: { heartbeatTicks: 20, lossPerMille: 200 } }]);
-  for (let seed = 1; seed <= 6; seed++) {
+  for (let seed = 1; seed <= (IS_LONG_FORM ? 6 : 2); seed++) {
     const { run, builder } = new AccountedRun({ seed, size: 5, rules: "textbook", behaviour: BEHAVIOUR });
     run.advanceTo(1_000);
     run.act({ kind: "crash", member: run.sim.leader()! });

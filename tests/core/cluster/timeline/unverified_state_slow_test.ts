@@ -7,6 +7,7 @@ import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { readRunText, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { PUT } from "#tests/run/samples/requests.ts";
+import { IS_LONG_FORM } from "#tests/support/long_form.ts";
 
 function drawFault(run: SimRun, prng: Prng): readonly ClusterAction[] {
   const { ids } = run.sim;
@@ -42,7 +43,7 @@ function playFaults(run: SimRun, seed: number, count: number): void {
 
 Deno.test("an undamaged cluster from a file ends as it would have without the file", () => {
   let failureCount = 0;
-  for (let seed = 0; seed < 150; seed++) {
+  for (let seed = 0; seed < (IS_LONG_FORM ? 150 : 60); seed++) {
     const rules = seed % 2 === 0 ? "etcd" : "textbook";
     const plan = { size: 3, profile: "teaching", rules, seed, behaviour: BEHAVIOUR } as const;
     const start = new SimRun({ plan });

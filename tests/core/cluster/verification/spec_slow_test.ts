@@ -8,8 +8,9 @@ import { checkRun, checkTrace } from "#workers/tools/simulator/spec/conformance.
 import { type StateEvent, StateEvents, traceLine } from "#workers/tools/simulator/spec/state_event.ts";
 import { TEXTBOOK_RULES } from "#core/member/options.ts";
 import type { BrokenRuleKey } from "#core/cluster/broken_rules.ts";
+import { IS_LONG_FORM } from "#tests/support/long_form.ts";
 
-const SEED_COUNT = 40;
+const SEED_COUNT = IS_LONG_FORM ? 40 : 12;
 
 /** For each rule in the specification, a seed whose run breaks it, and the event that shows it. */
 const REFUSED: Partial<Record<BrokenRuleKey, readonly [seed: number, event: string]>> = {

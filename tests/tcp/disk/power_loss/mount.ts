@@ -14,8 +14,11 @@ const WRITE_BYTES_MAX = 400_000;
 /** Use with `using`. */
 export function mount(root: VolumeDirectory, before: BeforeOperation = () => {}): Disposable {
   const find = (path: string): VolumeNode => {
-    const node = path === "/" ? root : parentOf(path).entries.get(basename(path));
-    if (node === undefined) throw new Deno.errors.NotFound(path);
+    let node: VolumeNode | undefined = root;
+    for (const name of path.split("/")) {
+      if (name !== "") node = (node as VolumeDirectory).entries.get(name);
+      if (node === undefined) throw new Deno.errors.NotFound(path);
+    }
     return node;
   };
   const parentOf = (path: string) => find(dirname(path)) as VolumeDirectory;
@@ -114,13 +117,13 @@ function statOf(node: VolumeNode) {
 
 /** Makes `name` and `nameSync` of each call. The first takes effect a little later, so a missing await shows. */
 function bothForms(calls: Readonly<Record<string, (...args: never[]) => unknown>>): Record<string, unknown> {
-  return Object.fromEntries(
-    Object.entries(calls).flatMap(([name, call]) => [
-      [`${name}Sync`, call],
-      [name, async (...args: never[]) => {
-        for (let turn = 0; turn < 30; turn++) await null;
-        return call(...args);
-      }],
-    ]),
-  );
+  const forms: Record<string, unknown> = {};
+  for (const [name, call] of Object.entries(calls)) {
+    forms[`${name}Sync`] = call;
+    forms[name] = async (...args: never[]) => {
+      for (let turn = 0; turn < 30; turn++) await null;
+      return call(...args);
+    };
+  }
+  return forms;
 }
