@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { shellWord } from "#core/base/shell_word.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 import { DENO, newCloneTest } from "./new_clone.ts";
 import { addressOf, assertServesVersion, textAt, writeVersion } from "./small_site.ts";
 
@@ -94,11 +95,12 @@ newCloneTest("a folder in which Vite fails is named in one sentence", async ({ m
     assert.ok(output.includes(`/${name},`), output);
   };
 
-  for (const name of ["C#", "why?", "a*"]) {
+  for (const [at, name] of ["C#", "why?", "a*"].entries()) {
     await test.step(name, async () => {
       await moveBelow(name);
 
-      for (const command of [DEV, PLAY, "./flotilla build"]) await assertRefuses(command, name);
+      const commands = [DEV, PLAY, "./flotilla build"];
+      for (const command of IS_LONG_FORM ? commands : [commands[at]]) await assertRefuses(command, name);
     });
   }
 

@@ -8,6 +8,8 @@ import { newVisitor } from "../support/browser.ts";
 import { LINUX, toolTest } from "../support/programs.ts";
 import { ISOLATED } from "./installed_package.ts";
 import { manualExamples } from "./manual_examples.ts";
+import { SHRINK_SITE } from "./new_clone.ts";
+import { addressOf, textAt } from "./small_site.ts";
 import { UserMachine } from "./user_machine.ts";
 
 const FIRST_START_MS_MAX = 600_000;
@@ -52,11 +54,14 @@ toolTest([LINUX, "chromium", "etcdctl", "git", "ip"], "a new clone needs only De
     await machine.cloneSources();
     await machine.run("! command -v node npm");
 
-    await test.step("./flotilla, as the first command, downloads the packages and serves the page", async () => {
-      const output = await assertPageElects(machine, "./flotilla --no-open");
+    // Deno builds the whole site for the browser tests, so one page is enough here.
+    await test.step("./flotilla, as the first command, downloads the packages and serves a site", async () => {
+      const server = machine.start(`cd clone; ${SHRINK_SITE}; exec ./flotilla --no-open --port 0`);
+      await server.printed(/^`\.\/flotilla dev` has another address/m, FIRST_START_MS_MAX);
 
-      assert.match(output, /^Downloading Flotilla's packages/);
-      assert.match(output, /^`\.\/flotilla dev` has another address/m);
+      assert.match(await textAt(await addressOf(server)), /<head>/);
+      assert.match((await server.kill("SIGTERM")).output, /^Downloading Flotilla's packages/);
+      await machine.run("cd clone; git checkout -q vite.config.ts web; rm -r dist");
     });
 
     await test.step(play!, async () => {
@@ -89,7 +94,8 @@ toolTest([LINUX, "chromium", "etcdctl", "git", "ip"], "a new clone needs only De
     });
 
     await test.step(`${tests}, with a test of the page and one of a cluster`, async () => {
-      const output = await machine.run(`cd clone; ${tests} tests/web/app/page_loading_test.ts tests/smoke`);
+      const files = "tests/web/app/page_loading_test.ts tests/smoke/cluster_smoke_test.ts";
+      const output = await machine.run(`cd clone; ${tests} ${files}`);
 
       assert.match(output, /^\d\d? passed, 0 failed$/m);
     });

@@ -6,6 +6,7 @@ import { PLATFORM } from "#workers/command/install/platform.js";
 import { LINUX, toolTest } from "../support/programs.ts";
 import { withBench } from "../support/tools.ts";
 import { Authority } from "../tcp/credentials/certificates.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 import { MockRegistry, PRIVATE_PATH, PROXY_LOGIN, TOKEN } from "./mock_registry.ts";
 import { OTHER_CPU, SmallClone } from "./small_clone.ts";
 
@@ -73,10 +74,10 @@ const SETTINGS: Record<string, (campus: Campus) => Record<string, string>> = {
 };
 const PLACES = ["clone/.npmrc", "home/.npmrc", "global/etc/npmrc", "the environment"];
 
-// Each setting meets two places, and each place both commands.
+// Each setting meets two places, or one in the short form. The commands take turns.
 for (const [at, [name, settingsOf]] of Object.entries(SETTINGS).entries()) {
-  for (const [shift, command] of ["./flotilla build", "npm start"].entries()) {
-    const place = PLACES.at(shift - 1 - at)!;
+  for (const shift of IS_LONG_FORM ? [0, 1] : [0]) {
+    const place = PLACES.at(shift - 1 - at)!, command = ["./flotilla build", "npm start"][at % 2]!;
     campusTest(`${command} works the first time with ${name} in ${place}`, async (campus) => {
       const { clone } = campus, settings = Object.entries(settingsOf(campus));
       const isFile = place.endsWith("npmrc");
@@ -168,7 +169,7 @@ campusTest("the usual commands end with npm", async ({ clone }) => {
     `Deno.writeTextFileSync("started", ""); setTimeout(() => console.log("left over"), 20_000);`;
   for (const path of [VITE_TASK, "clone/tests/run.ts"]) clone.write(path, waiting);
 
-  for (const script of ["dev", "build", "preview", "check"]) {
+  for (const script of IS_LONG_FORM ? ["dev", "build", "preview", "check"] : ["dev", "check"]) {
     // The output ends when the last process has exited.
     const { output } = await clone.run(`npm run -s ${script} & cat started; kill $!`);
 
@@ -189,11 +190,10 @@ campusTest("a package that the user adds is pinned, and survives the launcher's 
 
 const FIRST_INSTALLS = [
   "npm install",
-  "npm ci",
   "npm ci --ignore-scripts",
-  "npm test",
   "deno install",
-  "deno task test",
+  // These end in one of the installs above.
+  ...IS_LONG_FORM ? ["npm ci", "npm test", "deno task test"] : [],
 ];
 
 for (const first of FIRST_INSTALLS) {
@@ -307,7 +307,7 @@ for (const first of ["./flotilla build", "deno task build"]) {
   });
 }
 
-for (const signal of ["INT", "KILL"]) {
+for (const signal of IS_LONG_FORM ? ["INT", "KILL"] : ["KILL"]) {
   campusTest(`an install that SIG${signal} has interrupted is done again`, async ({ clone, registry }) => {
     const asked = registry.stall("page");
     const first = clone.run("echo $$ > ../group; exec setsid -w ./flotilla build");

@@ -29,6 +29,8 @@ interface Context {
 }
 
 const CLUSTER = "./flotilla cluster start";
+/** Enough for a block that only needs a cluster to talk to. */
+const SINGLE = `${CLUSTER} --members 1`;
 const MEMBERS = ["./flotilla member", ...Array(2).fill("./flotilla member --join localhost:2379")];
 const START_OVER = "rm -r default.etcd *.joined.etcd";
 const LAB = `mkdir 6.5840 && cp -r '${pathOf("extras/graders/tests/go_lab/lab")}' 6.5840/src`;
@@ -61,11 +63,7 @@ const CONTEXTS: readonly Context[] = [
       "until etcdctl --endpoints localhost:32379 member list | grep -c started | grep 3; do sleep 0.1; done",
   },
   { has: "member --join localhost:2379", after: START_OVER },
-  {
-    has: "deno run docs/examples",
-    before: ['deno() { node_modules/@deno/*/deno "$@"; }'],
-    needsClone: true,
-  },
+  { has: "deno run docs/examples", skip: "tests/smoke/examples_smoke_test.ts runs it" },
   { has: "cluster start", separately: true, after: "etcdctl put hello world" },
   { has: "--host 192.168.1.5", before: ["ip address add 192.168.1.5 dev lo"] },
   { has: "cluster run isolate leader", before: MEMBERS },
@@ -86,23 +84,23 @@ const CONTEXTS: readonly Context[] = [
     values: { CLONE: "../clone" },
   },
   { has: "flotilla observe", before: [`${CLUSTER} --etcd etcd --members 1`] },
-  { has: "grpc-proxy start", before: [CLUSTER], separately: true },
-  { has: "ctl get /registry", before: [CLUSTER], after: "kill -0 $!" },
+  { has: "grpc-proxy start", before: [SINGLE], separately: true },
+  { has: "ctl get /registry", before: [SINGLE], after: "kill -0 $!" },
   {
     has: "make-mirror",
     needsClone: true,
-    before: [CLUSTER, "etcdctl put lost found", `./flotilla member --name kept ${KEPT_FLAGS}`],
+    before: [SINGLE, "etcdctl put lost found", `./flotilla member --name kept ${KEPT_FLAGS}`],
     values: { COPY_URL: "http://127.0.0.1:2379", KEPT_URL: KEPT },
     after:
       `until etcdctl --endpoints ${KEPT} get lost | grep found; do kill -0 $! && sleep 0.1 || exit; done`,
   },
   {
     has: "restore FILE",
-    before: [`${CLUSTER} --members 1`, "etcdctl snapshot save backup.db"],
+    before: [SINGLE, "etcdctl snapshot save backup.db"],
     values: { FILE: "backup.db" },
     after: "ls infra1.etcd/member",
   },
-  { has: "ctl user add", before: [CLUSTER], input: "PASSWORD" },
+  { has: "ctl user add", before: [SINGLE], input: "PASSWORD" },
   {
     has: HTTPS,
     before: [`./flotilla member --auto-tls --listen-client-urls ${HTTPS} --advertise-client-urls ${HTTPS}`],

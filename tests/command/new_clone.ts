@@ -10,6 +10,8 @@ export const DENO = shellWord(Deno.execPath());
 
 const VITE_CONFIG =
   'export default { root: "web", publicDir: false, build: { outDir: "../dist", emptyOutDir: true } };';
+/** The script that leaves a clone with a site of one empty page. */
+export const SHRINK_SITE = `echo '${VITE_CONFIG}' > vite.config.ts; echo '<head></head>' > web/index.html`;
 
 export interface NewClone {
   readonly machine: UserMachine;
@@ -36,7 +38,7 @@ export function newCloneTest(
       await run(`mkdir node_modules; modules=${shellWord(pathOf("node_modules"))}
         ln -s "$modules"/* node_modules; rm node_modules/{,@}rolldown
         cp -r "$modules"/{rolldown,@rolldown,.package-lock.json} node_modules
-        echo '${VITE_CONFIG}' > vite.config.ts; echo '<head></head>' > web/index.html`);
+        ${SHRINK_SITE}`);
       await body({ machine, run }, test);
     } finally {
       await machine.bench.dispose();

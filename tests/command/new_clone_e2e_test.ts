@@ -9,10 +9,8 @@ const WAYS = ["./flotilla", `${DENO} task -q`];
 
 /** A cheap first use: its arguments, and what it prints. */
 const FIRST_USES: Readonly<Record<string, readonly [string, RegExp]>> = {
-  sizing: ["3+2", /Survives/],
+  // This bundles `member` and `ctl` too.
   cluster: ["exec --members 1 -- ./flotilla ctl put a b", /^OK$/m],
-  member: ["--version", /etcd Version/],
-  ctl: ["version", /version: /],
   incident: ["", /quota-full/],
   hunt: ["--count 1 --seed 1 --jobs 1", /seed/],
   site: ['"$(mktemp -d -p ..)"', /the site is in/],

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 import { newCloneTest } from "./new_clone.ts";
 import { addressOf, assertServesVersion, writeVersion } from "./small_site.ts";
 
@@ -62,7 +63,7 @@ newCloneTest("a server that starts during a build serves a whole version", async
   const countWaiters = 'grep -c -- "-> FLOCK.*:$(stat -c %i .cache/site.lock) " /proc/locks || true';
   const waiterCount = async () => Number(await run(countWaiters));
 
-  for (const flags of ["", "--minify false", "--target es2022"]) {
+  for (const flags of ["", "--minify false", ...IS_LONG_FORM ? ["--target es2022"] : []]) {
     await test.step(`./flotilla build ${flags}`, async () => {
       const build = machine.start(`cd clone; PAUSES=1 exec ./flotilla build ${flags}`);
       await build.printed(/half-way/);
