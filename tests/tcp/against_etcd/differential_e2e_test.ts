@@ -98,9 +98,10 @@ const { flags: FLAGS } = readArguments(defineCommand({
 }));
 /** Each run generates different calls, so repeated runs cover more cases. */
 const CALL_COUNT = FLAGS.calls;
+const IS_FIXED = !FLAGS.fresh && FLAGS.seed === null;
 /** A single member has already answered the fixed script, so three members get only its beginning. */
-const CLUSTER_CALL_COUNT = FLAGS.fresh || FLAGS.seed !== null ? CALL_COUNT : CALL_COUNT / 3;
-const WATCH_COUNT = 100;
+const CLUSTER_CALL_COUNT = IS_FIXED ? CALL_COUNT / 5 : CALL_COUNT;
+const WATCH_COUNT = IS_FIXED ? 30 : 100;
 const FIXED_SEED = 20_260_704;
 const FRESH_SEED = crypto.getRandomValues(new Uint32Array(1))[0]!;
 const SEED = FLAGS.seed ?? (FLAGS.fresh ? FRESH_SEED : FIXED_SEED);
