@@ -20,7 +20,7 @@ import { put, Terminal } from "./terminal.ts";
 
 const PLACES = [0, 1, 2];
 const ALL_CLEAR = /one\s+member\s+may\s+fail|problem\s+is\s+over/;
-const VALUE_BYTES = 20_000;
+const VALUE_BYTES = 80_000;
 const SEED = Number(Deno.env.get("SEED") ?? 1);
 const clientPortOf = (place: number) => 2379 + 10 * place;
 const endpoints = PLACES.map((place) => `127.0.0.1:${clientPortOf(place)}`);
@@ -37,8 +37,8 @@ function start(bench: Bench, place: number): Terminal {
   const port = clientPortOf(place);
   const flags = [
     place === 0 ? "--host=127.0.0.1" : `--join=${endpoints.filter((_, at) => at !== place)}`,
-    `--name=m${place} --data-dir=${bench.root}/disk${place}/data --snapshot-count=1000`,
-    "--snapshot-catchup-entries=500",
+    `--name=m${place} --data-dir=${bench.root}/disk${place}/data --snapshot-count=300`,
+    "--snapshot-catchup-entries=150",
     `--listen-client-urls=http://127.0.0.1:${port} --listen-peer-urls=http://127.0.0.1:${port + 1}`,
     `--initial-advertise-peer-urls=http://127.0.0.1:${port + 2}`,
   ];
@@ -78,7 +78,7 @@ async function restartInTurn(bench: Bench, obstacles: readonly Obstacle[]): Prom
     const through = endpoints[others[0]!]!;
     await eventually("a leader", async () => await put(clientPortOf(others[0]!), "ready") || null);
     await withClient(through, async (client) => {
-      for (let count = 200 + prng.below(50); count > 0; count--) {
+      for (let count = 50 + prng.below(12); count > 0; count--) {
         await client.call(KV.method.put, { key: utf8(`large/${count}`), value: new Uint8Array(VALUE_BYTES) });
       }
     });
@@ -127,7 +127,7 @@ await privateCases(import.meta, {
     const fullDisk: Obstacle = {
       async raise(place, through) {
         line.receiverPort = 0;
-        await putMany(through, 1_600);
+        await putMany(through, 500);
         const { bavail, bsize } = statfsSync(disks[place]!);
         Deno.writeFileSync(`${disks[place]}/filler`, new Uint8Array(bavail * bsize - 2 ** 20));
       },

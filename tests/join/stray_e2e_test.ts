@@ -25,6 +25,27 @@ async function strayCluster(bench: Bench, joinerCount: number, restartCount: num
   return members;
 }
 
+/** They do when the real founder is back, although they have a majority. */
+async function assertJoinersGiveWay(bench: Bench, first: Terminal, survivors: Terminal[]): Promise<void> {
+  await first.signal("SIGINT");
+  const [founder, ...joiners] = await strayCluster(bench, 2, IS_LONG_FORM ? 3 : 0);
+  for (const one of survivors) {
+    await one.says(/Stop default at \S+, infra2 at \S+2409 and infra3 at \S+2419,/);
+  }
+  await founder!.signal("SIGINT");
+
+  const back = new Terminal(bench, first.offers().at(-1)!.line);
+
+  for (const joiner of joiners) await joiner.says(/belongs to an older cluster[^]*stop this member/);
+  assert.doesNotMatch(joiners[0]!.text, /also\s+default/, "that address is the real member's now");
+  for (const port of [2379, 2389, 2399]) assert.deepEqual(await keysAt(port), ["hello"]);
+  for (const member of [...joiners, back]) await member.signal("SIGINT");
+  assert.match(joiners[0]!.text, /infra2.joined.etcd holds the separate cluster/);
+  assert.equal(back.offers().at(-1)?.line, "flotilla member");
+  for (const one of [back, ...survivors]) assert.doesNotMatch(one.text, /stop\s+this\s+member/);
+  for (const one of [back, ...survivors, ...joiners]) assert.doesNotMatch(one.text, OLD_ADVICE);
+}
+
 await privateCases(import.meta, {
   async "a stray cluster does not stop the last survivor, whose advice leads back to the keys"(bench) {
     const [first, second, survivor] = await threeMembers(bench);
@@ -43,8 +64,10 @@ await privateCases(import.meta, {
     assert.doesNotMatch(survivor.text, OLD_ADVICE);
   },
 
-  async "a lone founder gives way, even if its folder is the older one"(bench) {
-    const startElsewhere = () => new Terminal(bench, "flotilla member", `${bench.root}/elsewhere`).serving();
+  async "a lone founder gives way, even if its folder is the older one, and so do a stray one's joiners"(
+    bench,
+  ) {
+    const startElsewhere = () => new Terminal(bench, "flotilla member", `${bench.root}/older`).serving();
     await (await startElsewhere()).signal("SIGINT");
     const [first, ...survivors] = await threeMembers(bench);
     await first.signal("SIGINT");
@@ -54,9 +77,11 @@ await privateCases(import.meta, {
     await stray.says(/stop this member/);
     for (const one of survivors) await one.says(/has founded a cluster of its own, and does not count/);
     await stray.signal("SIGINT");
-    new Terminal(bench, first.offers().at(-1)!.line);
+    const resumed = await new Terminal(bench, first.offers().at(-1)!.line).serving();
     for (const port of [2379, 2389, 2399]) assert.deepEqual(await keysAt(port), ["hello"]);
     for (const one of survivors) assert.doesNotMatch(one.text, /stop\s+this\s+member/);
+
+    await assertJoinersGiveWay(bench, resumed, survivors);
   },
 
   async "a stray founder warns and is not counted, but one that was meant can be kept and resumed"(bench) {
@@ -92,28 +117,5 @@ await privateCases(import.meta, {
     assert.doesNotMatch(fresh.text.slice(from), /separate\s+cluster|Delete\s+it/);
     new Terminal(bench, fresh.offers().at(-1)!.line, fresh.folder);
     assert.deepEqual(await keysAt(2379), ["new"]);
-  },
-
-  async "the joiners of a stray founder give way when the real one is back, although they have a majority"(
-    bench,
-  ) {
-    const [first, ...survivors] = await threeMembers(bench);
-    await first.signal("SIGINT");
-    const [founder, ...joiners] = await strayCluster(bench, 2, IS_LONG_FORM ? 3 : 0);
-    for (const one of survivors) {
-      await one.says(/Stop default at \S+, infra2 at \S+2409 and infra3 at \S+2419,/);
-    }
-    await founder!.signal("SIGINT");
-
-    const back = new Terminal(bench, first.offers().at(-1)!.line);
-
-    for (const joiner of joiners) await joiner.says(/belongs to an older cluster[^]*stop this member/);
-    assert.doesNotMatch(joiners[0]!.text, /also\s+default/, "that address is the real member's now");
-    for (const port of [2379, 2389, 2399]) assert.deepEqual(await keysAt(port), ["hello"]);
-    for (const member of [...joiners, back]) await member.signal("SIGINT");
-    assert.match(joiners[0]!.text, /infra2.joined.etcd holds the separate cluster/);
-    assert.equal(back.offers().at(-1)?.line, "flotilla member");
-    for (const one of [back, ...survivors]) assert.doesNotMatch(one.text, /stop\s+this\s+member/);
-    for (const one of [back, ...survivors, ...joiners]) assert.doesNotMatch(one.text, OLD_ADVICE);
   },
 });

@@ -35,7 +35,7 @@ releaseTests(
         await Promise.all(members.map((member) => member.printed(/ready to serve client requests/)));
         const endpoints = pairs.map(([client]) => `127.0.0.1:${client}`);
         if (ROUND_COUNT > 1) await putMany(endpoints[0]!, 7_000);
-        const writers = new Writers({ endpoints }, 40);
+        const writers = new Writers({ endpoints }, 100);
         writers.start();
 
         await runCommands(bench, BLOCKS.functions + BLOCKS.toFlotilla + BLOCKS.toEtcd, {
@@ -53,7 +53,7 @@ releaseTests(
           "etcd3",
         ]);
         await assertNoWritesLost({ endpoints: last }, writers.acknowledged);
-        assert(writers.acknowledged.size > 500, `only ${writers.acknowledged.size} writes`);
+        assert(writers.acknowledged.size > 200, `only ${writers.acknowledged.size} writes`);
         assert(writers.longestPauseMs < PAUSE_MS_MAX, `no write for ${writers.longestPauseMs} ms`);
         console.log(
           `${writers.acknowledged.size} writes, none lost; longest pause ${

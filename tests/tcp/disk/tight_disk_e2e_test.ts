@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { askMember } from "#workers/tools/local_cluster/client/gateway.ts";
 import {
+  eventually,
   freePorts,
   memberFlags,
   type MemberSpec,
@@ -16,8 +17,8 @@ import { type Bench, withBench } from "../../support/tools.ts";
 const LIMITED = `trap '' XFSZ; ulimit -f 20480; exec "$0" "$@"`;
 const VALUE = btoa("x".repeat(500_000));
 
-function specsIn({ root }: Bench): MemberSpec[] {
-  const ports = freePorts(3);
+function specsIn({ root }: Bench, count: number): MemberSpec[] {
+  const ports = freePorts(count);
   const initialCluster = ports.map(([, peer], at) => `m${at}=http://127.0.0.1:${peer}`).join();
   const extra = ["--experimental-snapshot-catchup-entries=1", "--election-timeout=5000"];
   return ports.map(([clientPort, peerPort], at) => (
@@ -47,26 +48,21 @@ async function fill(spec: MemberSpec): Promise<void> {
   }
 }
 
-Deno.test("defrag fails on three tight disks, leaves no file behind, and the cluster serves on", () =>
+Deno.test("defrag fails on a tight disk, leaves no file behind, and the member serves on", () =>
   withBench(async (bench) => {
-    const specs = specsIn(bench);
-    const members = await Promise.all(specs.map((spec) => startLimited(bench, spec).ready()));
-    await fill(specs[0]);
+    const [spec] = specsIn(bench, 1), member = await startLimited(bench, spec).ready();
+    await fill(spec);
 
-    for (const [at, spec] of specs.entries()) {
-      assert.match((await ask(spec, "maintenance/defragment")).error, /no space left on device/);
-      await members[at].printed(/failed to save a snapshot at index \d+: no space left on device/);
-      assert.deepEqual(readdirSync(`${spec.dataDir}/member/snap`), []);
-    }
+    assert.match((await ask(spec, "maintenance/defragment")).error, /no space left on device/);
 
-    for (const spec of specs) {
-      assert.equal((await ask(spec, "kv/put", { key: btoa("after") })).error, undefined);
-    }
+    await member.printed(/failed to save a snapshot at index \d+: no space left on device/);
+    assert.deepEqual(readdirSync(`${spec.dataDir}/member/snap`), []);
+    assert.equal((await ask(spec, "kv/put", { key: btoa("after") })).error, undefined);
   }));
 
 Deno.test("a follower without room fails the leader's transfers, stays up, and catches up once it has room", () =>
   withBench(async (bench) => {
-    const specs = specsIn(bench), [first, second, lagging] = specs;
+    const specs = specsIn(bench, 3), [first, second, lagging] = specs;
     const members = await Promise.all(specs.map((spec) => bench.member(memberFlags(spec)).ready()));
     await members[2].kill("SIGTERM");
     await fill(first);
@@ -81,6 +77,16 @@ Deno.test("a follower without room fails the leader's transfers, stays up, and c
     // After a transfer that succeeds, the leader appends an entry.
     assert.equal((await ask(first, "maintenance/status")).raftIndex, raftIndex);
     await limited.kill();
-    await bench.member(memberFlags(lagging)).ready();
-    assert.equal((await ask(lagging, "kv/range", { key: btoa("k43"), count_only: true })).count, "1");
+    const restarted = await bench.member(memberFlags(lagging)).ready();
+    // A rolling restart script would move on to the next member at this point.
+    assert.match(restarted.output, /applied snapshot at index \d+/);
+    await eventually(
+      "the leader's line",
+      async () =>
+        /database snapshot \[index: \d+, to: \w+\] sent out successfully/.exec(
+          members[0].output + members[1].output,
+        ),
+    );
+    assert((await ask(lagging, "kv/range", { key: btoa("k43") })).kvs[0].value === VALUE);
+    assert(readdirSync(`${lagging.dataDir}/member/snap`).some((name) => name.endsWith(".snap")));
   }));

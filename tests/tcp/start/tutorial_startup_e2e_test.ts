@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { etcdctl, etcdctlTest } from "../../support/etcdctl.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
-import { baseMemberFlags, withBench } from "../../support/tools.ts";
+import { withBench } from "../../support/tools.ts";
 import { withCluster } from "../../support/test_cluster.ts";
 
 etcdctlTest(
@@ -45,57 +45,31 @@ etcdctlTest(
   },
 );
 
-etcdctlTest("--force-new-cluster makes the last member a cluster of its own, which grows again", async () => {
-  const ports = freePorts(4);
-  const joining = ports[3]!;
-  await withCluster(ports.slice(0, 3), {}, async (cluster) => {
-    await withBench(async (bench) => {
-      for (let i = 0; i < 20; i++) await etcdctl(cluster.endpoint(i % 3), "put", `key${i}`, `value${i}`);
-      const ids = (await etcdctl(cluster.endpoint(2), "member", "list")).match(/^[0-9a-f]+/gm)!;
-      await eventually("the third member to catch up", async () => {
-        const got = await etcdctl(cluster.endpoint(2), "get", "key19", "--consistency=s");
-        return got === "" ? null : got;
-      });
-      await Promise.all(cluster.processes.map((process) => process!.kill()));
-
-      const spec = cluster.specs[2]!;
-      cluster.specs[2] = { ...spec, extra: [...spec.extra ?? [], "--force-new-cluster"] };
-      const alone = await cluster.launch(2).ready();
-
-      assert.match(alone.output, /forced a new cluster of this member alone: removed [0-9a-f]+, [0-9a-f]+/);
-      const list = await etcdctl(cluster.endpoint(2), "member", "list");
-      assert.match(list, /^[0-9a-f]+, started, infra3, [^\n]*\n$/);
-      assert(ids.includes(/^[0-9a-f]+/.exec(list)![0]), "the same member");
-      const keys = await etcdctl(cluster.endpoint(2), "get", "key", "--prefix", "--keys-only");
-      assert.equal(keys.match(/^key/gm)?.length, 20);
-
-      // Once is enough: a second start with the flag changes nothing, nor does one without it.
-      await cluster.processes[2]!.kill();
-      const twice = await cluster.launch(2).ready();
-      assert.doesNotMatch(twice.output, /forced a new cluster/);
-      await cluster.processes[2]!.kill();
-      cluster.specs[2] = spec;
-      await cluster.launch(2).ready();
-
-      // The cluster can grow again.
-      const peerUrl = `http://127.0.0.1:${joining[1]}`;
-      await etcdctl(cluster.endpoint(2), "member", "add", "infra4", `--peer-urls=${peerUrl}`);
-      const all = `infra3=http://127.0.0.1:${spec.peerPort},infra4=${peerUrl}`;
-      await bench.member([
-        ...baseMemberFlags(
-          bench,
-          "infra4",
-          joining,
-          "--initial-cluster",
-          all,
-          "--initial-cluster-state=existing",
-        ),
-      ]).ready();
-      assert.equal(await etcdctl(`127.0.0.1:${joining[0]}`, "get", "key7"), "key7\nvalue7\n");
-
-      // The removed members cannot return: they are no longer in the cluster's list.
-      const removedMember = cluster.launch(0);
-      await removedMember.printed(/permanently removed from the cluster|is not reachable: answered 410/);
+// tests/diagnosis/last_copy_e2e_test.ts lets such a cluster grow again, and a removed member return.
+etcdctlTest("--force-new-cluster makes the last member a cluster of its own", async () => {
+  await withCluster(freePorts(3), {}, async (cluster) => {
+    for (let i = 0; i < 20; i++) await etcdctl(cluster.endpoint(i % 3), "put", `key${i}`, `value${i}`);
+    const ids = (await etcdctl(cluster.endpoint(2), "member", "list")).match(/^[0-9a-f]+/gm)!;
+    await eventually("the third member to catch up", async () => {
+      const got = await etcdctl(cluster.endpoint(2), "get", "key19", "--consistency=s");
+      return got === "" ? null : got;
     });
+    await Promise.all(cluster.processes.map((process) => process!.kill()));
+
+    const spec = cluster.specs[2]!;
+    cluster.specs[2] = { ...spec, extra: [...spec.extra ?? [], "--force-new-cluster"] };
+    const alone = await cluster.launch(2).ready();
+
+    assert.match(alone.output, /forced a new cluster of this member alone: removed [0-9a-f]+, [0-9a-f]+/);
+    const list = await etcdctl(cluster.endpoint(2), "member", "list");
+    assert.match(list, /^[0-9a-f]+, started, infra3, [^\n]*\n$/);
+    assert(ids.includes(/^[0-9a-f]+/.exec(list)![0]), "the same member");
+    const keys = await etcdctl(cluster.endpoint(2), "get", "key", "--prefix", "--keys-only");
+    assert.equal(keys.match(/^key/gm)?.length, 20);
+
+    // Once is enough: a second start with the flag changes nothing.
+    await cluster.processes[2]!.kill();
+    const twice = await cluster.launch(2).ready();
+    assert.doesNotMatch(twice.output, /forced a new cluster/);
   });
 });
