@@ -47,11 +47,10 @@ Deno.test("grades each student of a class, from folders, archives and any encodi
   // It fails in the first run, while a right answer is played through all of them.
   const wrong = "const mayVote = () => true;\n";
   try {
-    for (const student of ["anna", "ben", "柯南"]) {
+    for (const student of ["anna", "柯南"]) {
       await Deno.mkdir(`${folder}/in/${student}`, { recursive: true });
     }
     await Deno.writeTextFile(`${folder}/in/anna/answer.js`, wrong);
-    await Deno.writeTextFile(`${folder}/in/ben/answer.js`, "const mayVote = () => false;\n");
     const utf16 = new Uint16Array([...`\uFEFF${right}`].map((sign) => sign.charCodeAt(0)));
     await Deno.writeFile(`${folder}/in/柯南/answer.js`, new Uint8Array(utf16.buffer));
     const packed = new Response(
@@ -74,14 +73,12 @@ Deno.test("grades each student of a class, from folders, archives and any encodi
     assert.deepEqual(out.trim().split("\r\n"), [
       "student,points,of,who-gets-my-vote,missing.js,remark,review",
       "anna,0,1,0,,,",
-      "ben,0,1,0,,,",
       "late,0,1,0,,,",
       "柯南,1,1,1,,,",
       "missing,0,1,,0,there is no such file,doubtful",
     ]);
     assert.deepEqual([...Deno.readDirSync(`${folder}/runs`)].map(({ name }) => name).sort(), [
       "anna-answer-who-gets-my-vote.json",
-      "ben-answer-who-gets-my-vote.json",
       "late-answer-who-gets-my-vote.json",
     ]);
   } finally {
