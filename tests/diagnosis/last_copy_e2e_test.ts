@@ -10,6 +10,8 @@ import { retryRequest } from "../local_cluster/terminal.ts";
 import { etcdctl } from "../support/etcdctl.ts";
 import { toolTest, withBench } from "../support/tools.ts";
 import { HandCluster, type HandMember, listOf } from "../tcp/diagnosis/hand_cluster.ts";
+import { playMishaps } from "./histories.ts";
+import { RealSite } from "./real_site.ts";
 
 const put = ({ clientUrl }: HandMember, key: string) =>
   retryRequest(clientUrl, "/v3/kv/put", { key: btoa(key) });
@@ -189,3 +191,10 @@ toolTest(
       assert.match(await odd.says("waiting"), /Start infra\d or infra\d\./);
     }),
 );
+
+Deno.test("real members' advice keeps every write after a reinstallation", () =>
+  withBench(async (bench) => {
+    const { taken } = await playMishaps(new RealSite(bench), new Prng(4), ["reinstall"]);
+
+    assert(taken.has("recover"));
+  }));

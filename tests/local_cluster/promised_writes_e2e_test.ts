@@ -113,8 +113,6 @@ async function tryPromises(printed: string): Promise<string[]> {
 }
 
 for (const [at, [way, start]] of Object.entries(STARTS).entries()) {
-  // local_cluster_e2e_test.ts and tests/join/majority_e2e_test.ts try a partition under the other two ways.
-  if (!IS_LONG_FORM && way !== "a Procfile") continue;
   Deno.test(`with members started by ${way}, every promised write ends as promised`, () =>
     withBench(async (bench) => {
       const run = await start(bench), random = new Prng(at + 1), tried: string[] = [];

@@ -189,13 +189,12 @@ async function tryRoute(
         "\r\n0\r\n\r\n",
       ],
     ];
-    // Where no body is expected, the short form takes turns within each kind.
-    const turn = turnCount++, takesAll = IS_LONG_FORM || ["POST", "PUT"].includes(method);
-    const some = <T>(all: T[]) => takesAll ? all : [all[turn % all.length]!];
-    for (const parts of [...some(cutOff), ...(at === 0 ? some(oversized) : [])]) {
+    // Where no body is expected, the short form takes turns between the two framings.
+    if (at === 0 && !IS_LONG_FORM && !["POST", "PUT"].includes(method)) oversized.splice(turnCount++ % 2, 1);
+    for (const parts of [...cutOff, ...(at === 0 ? oversized : [])]) {
       await send(served.port, parts, { hangsUp: true, stopsAtAnswer: served.leavesBodies ?? false });
     }
-    for (const body of some(MALFORMED)) {
+    for (const body of MALFORMED) {
       await send(served.port, [head(`Content-Length: ${body.length}`), body]);
     }
     const answer = await send(served.port, [headOf(served, "PATCH /", "Content-Length: 0")]);
