@@ -10,6 +10,7 @@ import { browserTest, buildSite, serveFolder } from "../../support/browser.ts";
 import { alertWith } from "../../support/page_parts.ts";
 import { expect } from "../../support/shown.ts";
 import { waitForAllMembers } from "../../support/watch_steps.ts";
+import { waitForFreeLocks } from "../live/cluster_page.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -120,6 +121,7 @@ browserTest(
 
     await page.evaluate(() => dispatchEvent(new PageTransitionEvent("pagehide", { persisted: true })));
 
+    await waitForFreeLocks(second);
     await second.reload();
     await second.waitForFunction(() => flotilla.run?.().kind === "live" && flotilla.leader() !== null);
     await Promise.all([

@@ -11,6 +11,7 @@ import {
   openFast,
   operatorVerbs,
   waitForAgreement,
+  waitForFreeLocks,
   waitForLeader,
   waitForState,
 } from "./cluster_page.ts";
@@ -207,6 +208,7 @@ browserTest(
     assert.deepEqual(second.workers(), []);
 
     await page.close();
+    await waitForFreeLocks(second);
     await openFast(second);
     await waitForLeader(second);
     await waitForAgreement(second, { members: 3, revision: 2 });
@@ -227,7 +229,7 @@ browserTest(
     await second.evaluate(async () => {
       const { held } = await navigator.locks.query();
       const neighbour = held!.find(({ name }) => name!.endsWith("/infra1"))!.name!;
-      Object.assign(globalThis, { held: await harness.holdLock(neighbour.replace(/1$/, "2"), 1_000) });
+      Object.assign(globalThis, { held: await harness.holdLock(neighbour.replace(/1$/, "2"), Infinity) });
     });
 
     await page.evaluate(() => harness.actOn("restart", "infra2"));
