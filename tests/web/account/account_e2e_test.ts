@@ -9,8 +9,8 @@ import { open } from "../live/cluster_page.ts";
 
 declare const harness: Harness;
 
-// The first seed has a reload, and the second a flood.
-for (let seed = 1; seed <= (IS_LONG_FORM ? 200 : 2); seed++) {
+// The first seed has a reload. account_slow_test.ts has more seeds, and a flood.
+for (let seed = 1; seed <= (IS_LONG_FORM ? 200 : 1); seed++) {
   browserTest(
     `the account agrees with the clients, disks and members, seed ${seed}`,
     "harness",

@@ -71,10 +71,6 @@ export async function operatorVerbs(page: Page): Promise<string[]> {
   );
 }
 
-export async function databases(page: Page): Promise<string[]> {
-  return await page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name!));
-}
-
 /** A tab that closes or leaves keeps its locks for a moment. Until then, another tab cannot have its cluster. */
 export async function waitForFreeLocks(page: Page): Promise<void> {
   await page.evaluate(async () => {

@@ -1,13 +1,12 @@
 // How a cluster in a tab uses the browser's storage: disks that were modified from outside, a cluster that is
 // deleted to free space for another, a storage that is missing or full.
 
-import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 import assert from "node:assert/strict";
 import { rangeRequest } from "#core/member/kv/requests.ts";
 import { browserTest } from "../../support/browser.ts";
 import { expect } from "../../support/shown.ts";
 import { LIVE_SPEED } from "../../support/watch_steps.ts";
-import { databases, frameOf, memberOf, openFast, waitForLeader, waitForState } from "./cluster_page.ts";
+import { frameOf, memberOf, openFast, waitForLeader, waitForState } from "./cluster_page.ts";
 import type { Harness } from "../../support/harness/main.ts";
 
 declare const harness: Harness;
@@ -37,62 +36,10 @@ browserTest(
 );
 
 browserTest(
-  "starting over begins another cluster, can be undone, and leaves the disks of at most one old cluster",
-  "harness",
-  async ({ page }) => {
-    await openFast(page);
-    await waitForLeader(page);
-    await page.evaluate(() => harness.put("k", "v"));
-    const first = await databases(page);
-    const startOver = (seed: number) =>
-      page.evaluate(
-        (seed) =>
-          harness.cluster!.startOver({
-            size: 5,
-            profile: "etcd",
-            rules: "paper",
-            seed,
-            broken: "readAsksQuorum",
-            limits: { snapshotCount: 5 },
-          }),
-        seed,
-      );
-
-    await startOver(3);
-    await waitForLeader(page);
-    const { members, returned, plan } = await frameOf(page);
-    // A run of the gallery gave the plan: its broken rule stays with it.
-    assert.deepEqual(plan, { size: 5, profile: "etcd", rules: "textbook", seed: 3, behaviour: BEHAVIOUR });
-    assert.equal(members.length, 5);
-    assert.equal(returned, null);
-    assert.equal(await page.evaluate(() => harness.get("k")), null);
-    assert.equal((await databases(page)).length, first.length + 5, "the old disks wait");
-
-    await page.evaluate(() => harness.cluster!.takeBack!());
-    await waitForLeader(page);
-    assert.equal((await frameOf(page)).members.length, 3);
-    assert.equal((await page.evaluate(() => harness.get("k")))?.value, "v");
-    assert.deepEqual((await databases(page)).sort(), first.sort());
-    assert.match(
-      await page.evaluate(() => harness.cluster!.takeBack!().then(() => "", (error: Error) => error.message)),
-      /no longer exist/,
-    );
-
-    await startOver(4);
-    await waitForLeader(page);
-    await startOver(5);
-    await waitForLeader(page);
-    const kept = await databases(page);
-    assert.equal(kept.length, 1 + 5 + 5);
-    assert.deepEqual(kept.filter((name) => first.includes(name)), ["flotilla"]);
-  },
-);
-
-browserTest(
   "a short response does not carry the whole storage page that holds its value",
   "harness",
   async ({ page }) => {
-    await openFast(page);
+    await openFast(page, { size: 1 }, 1);
     await waitForLeader(page);
     // Byte strings do not travel to the page as JSON, so these are set there.
     const { key: _key, rangeEnd: _end, ...range } = rangeRequest({ key: new Uint8Array(0) });

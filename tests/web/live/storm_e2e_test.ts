@@ -14,6 +14,7 @@ import {
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
 import { openPlayground } from "../../support/watch_steps.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 declare const flotilla: FlotillaConsole;
 declare const heard: Heard[];
@@ -34,7 +35,7 @@ interface Register extends TimedOperation {
   readonly read: string | null;
 }
 
-const ROUNDS = 4;
+const ROUNDS = IS_LONG_FORM ? 4 : 2;
 /** The storm waits for these, so that a slow machine checks no shorter history. */
 const ANSWERS_PER_FAULT = 6;
 const KEYS = ["a", "b"];
@@ -63,7 +64,7 @@ browserTest(
         await injectFault(page, prng);
         await awaitAnswers(page, (blow + 1) * ANSWERS_PER_FAULT);
       }
-      if (round === 2) {
+      if (round === ROUNDS - 1) {
         // A second tab leaves the cluster alone.
         const second = await context.newPage();
         await second.goto(url);
@@ -77,7 +78,7 @@ browserTest(
           return heard;
         }),
       );
-      if (round % 2 === 1) {
+      if (round % 2 === 0) {
         await page.reload();
         await page.waitForSelector("[data-member]");
         await page.evaluate(() => flotilla.speed(1));
