@@ -1,7 +1,7 @@
 // Compares pictures of the page with reviewed ones. They were made with Debian's Chromium and the fonts that
 // `.ci/run` installs; with other fonts, letters have other shapes.
 //
-//   deno test -A --no-check tests/web/layout/pictures_e2e_test.ts               compares
+//   deno test -A --no-check tests/web/layout/pictures_e2e_test.ts -- --all      compares every look
 //   deno test -A --no-check tests/web/layout/pictures_e2e_test.ts -- --rewrite  keeps what is drawn now: look at each before it is committed
 
 import { fileURLToPath } from "node:url";

@@ -99,6 +99,8 @@ for (const [width, height, locale] of IS_LONG_FORM ? PHONES : PHONES.slice(0, 2)
       assert.deepEqual(await page.evaluate(coveredControls), []);
       assert.equal(await page.locator(PANEL).evaluate((panel) => panel.scrollWidth - panel.clientWidth), 0);
       assert.deepEqual(await violationsOf(page, PANEL), []);
+      // The hundred crashes take most of the time, so the short form has them on the narrowest screen.
+      if (!IS_LONG_FORM && width > 320) return;
       await page.locator(`${PANEL} .start button`).tap();
       await page.locator("[data-result=complete]").waitFor();
 
@@ -144,7 +146,7 @@ browserTest(
     await page.emulateMedia({ reducedMotion: "reduce" });
     await openPaused(page, `${url}#/run?s=1&n=5`);
 
-    for (const [width, height] of [[1280, 720], [1920, 1080], [1920, 945]] as const) {
+    for (const [width, height] of [[1280, 720], [1920, 945], ...IS_LONG_FORM ? [[1920, 1080]] : []]) {
       await show(width, height, 1);
       await fold.waitFor({ state: "detached" });
       await page.evaluate(() =>

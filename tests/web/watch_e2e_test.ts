@@ -9,10 +9,14 @@ import { accountOf } from "../support/page_parts.ts";
 import { assertShown } from "../support/shown.ts";
 import { makeLeader, violationsOf } from "../support/watch_steps.ts";
 import { says, valuesOn } from "./default_screen.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 
 declare const flotilla: FlotillaConsole;
 
-for (const [width, height, isSplit] of [[1366, 768, false], [390, 740, true]] as const) {
+/** story_test.ts plays the story without a split vote. */
+const STORIES = [[390, 740, true], ...IS_LONG_FORM ? [[1366, 768, false] as const] : []] as const;
+
+for (const [width, height, isSplit] of STORIES) {
   const title = `the partition story waits at each step at ${width}×${height}${
     isSplit ? ", through a split vote" : ""
   }`;

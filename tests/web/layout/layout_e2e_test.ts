@@ -6,16 +6,15 @@ import type { Locator, Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
 import { layoutFaults } from "../../support/text_boxes.ts";
-import { expect } from "../../support/shown.ts";
 import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 declare const flotilla: FlotillaConsole;
 
-const SIZES = [3, 5, 9];
-const DESKS = [[1280, 720], [1366, 768], [1440, 900]] as const;
-const PHONE = { width: 390, height: 844 };
-/** A laptop of 1280 × 800 at 200%, and the smallest phone. */
-const SMALL = [[640, 400], [320, 568]] as const;
+/** The short form has the largest cluster in the smallest window. */
+const SIZES = IS_LONG_FORM ? [3, 5, 9] : [9];
+const DESKS = IS_LONG_FORM ? [[1280, 720], [1366, 768], [1440, 900]] : [[1280, 720]];
+/** A laptop of 1280 × 800 at 200%, the smallest phone, and a usual one. */
+const PHONES = [[640, 400], [320, 568], [390, 844]] as const;
 const LANGUAGES = ["EN", "中"];
 const DRAWERS = ["spacetime", "history", "meters", "terminal", "events"] as const;
 
@@ -58,46 +57,39 @@ for (const [placeAt, [place, open]] of PLACES.entries()) {
         return language;
       };
 
-      let turn = 0;
+      let turn = 3 * placeAt;
       for (const [sizeAt, size] of SIZES.entries()) {
         await page.setViewportSize({ width: 1440, height: 900 });
         await open(page, url, size);
         await split(page, size);
         for (const [widthAt, [width, height]] of DESKS.entries()) {
-          // The short form gives each size one window: the largest cluster gets the smallest.
-          if (!IS_LONG_FORM && sizeAt + widthAt !== DESKS.length - 1) continue;
           await page.setViewportSize({ width, height });
-          const language = await speak(IS_LONG_FORM ? sizeAt + widthAt : sizeAt);
+          const language = await speak(sizeAt + widthAt);
           for (const isSelected of [false, true]) {
             await select(page, isSelected);
             await look(size, language, width, isSelected ? "selected" : "");
-            // Each arrangement has one drawer, and each drawer is combined with all the other arrangements in
-            // turn.
-            const drawer = page.locator(`[data-drawer=${DRAWERS[turn++ % DRAWERS.length]}]`);
-            await drawer.click();
-            await page.locator(".drawer .pane > :not(.wait)").first().waitFor();
-            await look(size, language, width, isSelected ? "selected" : "", await drawer.innerText());
-            await drawer.click();
+            // The arrangements share the drawers out, and the first place's unselected ones take two.
+            for (let count = isSelected || placeAt > 0 ? 1 : 2; count > 0; count--) {
+              const drawer = page.locator(`[data-drawer=${DRAWERS[turn++ % DRAWERS.length]}]`);
+              await drawer.click();
+              await page.locator(".drawer .pane > :not(.wait)").first().waitFor();
+              await look(size, language, width, isSelected ? "selected" : "", await drawer.innerText());
+              await drawer.click();
+            }
           }
           await select(page, false);
         }
-        if (!IS_LONG_FORM && size !== SIZES.at(-1)) continue;
         const language = await speak(sizeAt);
-        await page.setViewportSize(PHONE);
-        for (const tab of await phoneTabs(page)) {
-          await tab.click();
-          await look(size, language, "phone", await tab.innerText());
-        }
-        if (placeAt === 0) {
-          for (const [width, height] of SMALL) {
-            await page.setViewportSize({ width, height });
-            for (const tab of await phoneTabs(page)) {
-              await tab.click();
-              await look(size, language, `${width} x ${height}`, await tab.innerText());
-            }
+        for (
+          const [width, height] of PHONES.filter((_, at) => placeAt === 0 ? IS_LONG_FORM || at < 2 : at === 2)
+        ) {
+          await page.setViewportSize({ width, height });
+          for (const tab of await phoneTabs(page)) {
+            await tab.click();
+            await look(size, language, `${width} x ${height}`, await tab.innerText());
           }
-          await page.setViewportSize(PHONE);
         }
+        await page.setViewportSize({ width: 390, height: 844 });
         await page.locator("[data-member=infra2]").dispatchEvent("click");
         await page.getByRole("dialog").waitFor();
         await look(size, language, "phone with a member's sheet");
@@ -124,30 +116,6 @@ browserTest(
     }
   },
 );
-
-browserTest("on a phone an overlay closes when another page opens", "site", async ({ page }) => {
-  await page.setViewportSize(PHONE);
-  await page.locator("[data-role=leader]").first().waitFor();
-  const sheet = page.locator(".sheet");
-
-  await page.getByRole("button", { name: "Skip the intro" }).click();
-  await page.getByRole("switch").check();
-  // Two lessons share one stage; the lab has none.
-  for (const hash of ["#/learn/election", "#/learn/meet-the-crew/crash", "#/"]) {
-    await page.locator("nav.tabs").getByRole("button", { name: "Cluster" }).click();
-    await page.locator("[data-member]").first().dispatchEvent("click");
-    await sheet.waitFor();
-    await page.evaluate((hash) => (location.hash = hash), hash);
-    await sheet.waitFor({ state: "detached" });
-  }
-  await page.locator("[data-member]").first().dispatchEvent("click");
-  await sheet.waitFor();
-  await page.evaluate(() => (location.hash = "#/lab"));
-  await page.locator("[data-member]").first().waitFor({ state: "detached" });
-  await page.goBack();
-  await page.locator("[data-member]").first().waitFor();
-  await expect(sheet).toHaveCount(0);
-});
 
 /** Partitions a cluster of this size while a client waits for an answer: its labels are at their longest. */
 async function split(page: Page, size: number): Promise<void> {

@@ -7,6 +7,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { browserTest } from "../../support/browser.ts";
 import { differenceFrom } from "../../support/pictures.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 /** One language, and the pictures taken in it: the end of their names, with the colour scheme. */
 interface Look {
@@ -18,10 +19,13 @@ const LOOKS: readonly Look[] = [
   { language: "en", schemes: { light: "light", dark: "dark" } },
   { language: "zh", schemes: { zh: "light" } },
 ];
+const TAKES_ALL = IS_LONG_FORM || Deno.args.includes("--rewrite");
+/** The short form takes each picture in one look. */
+const looksOr = (one: Look) => TAKES_ALL ? LOOKS : [one];
 const DESK = { width: 1440, height: 900 };
 const PHONE = { width: 390, height: 844 };
 
-for (const look of LOOKS) {
+for (const look of looksOr({ language: "zh", schemes: { zh: "light" } })) {
   browserTest(
     `the first visit looks as it was reviewed: ${look.language}`,
     "scripted",
@@ -34,7 +38,9 @@ for (const look of LOOKS) {
       book.close();
     },
   );
+}
 
+for (const look of looksOr({ language: "en", schemes: { light: "light" } })) {
   browserTest(
     `the playground looks as it was reviewed: ${look.language}`,
     "scripted",
@@ -54,7 +60,9 @@ for (const look of LOOKS) {
       book.close();
     },
   );
+}
 
+for (const look of looksOr({ language: "en", schemes: { dark: "dark" } })) {
   browserTest(`a phone looks as it was reviewed: ${look.language}`, "scripted", async ({ page, url }) => {
     await page.addInitScript(() => localStorage.setItem("flotilla.seen", "yes"));
     const book = new Book(page, look);

@@ -24,7 +24,7 @@ const WINDOWS = [
   phone,
   smallPhone,
 ];
-const CLUSTERS = [["n=3", "zh-CN"], ["n=9", "en-US"], ["sites=3+3+3", "zh-CN"]] as const;
+const CLUSTERS = [["sites=3+3+3", "zh-CN"], ["n=3", "en-US"], ...IS_LONG_FORM ? [["n=9", "en-US"]] : []];
 
 for (const [turn, [cluster, locale]] of CLUSTERS.entries()) {
   // In the short form, the clusters share the windows out.
@@ -49,11 +49,24 @@ for (const [turn, [cluster, locale]] of CLUSTERS.entries()) {
 }
 
 browserTest(
-  "in landscape, a tap on Write writes during a partition",
-  { viewport: landscape, hasTouch: true },
+  "during a partition, a cut headline opens whole, and in landscape a tap on Write writes",
+  { hasTouch: true },
   async ({ page, url }) => {
+    const more = page.getByRole("button", { name: "The whole headline" });
     await openCluster(page, `${url}#/run?n=3&s=7c1f`);
     await page.keyboard.press("i");
+    await expect(headlineOf(page)).toContainText("cannot commit anything");
+    await expect(more).toHaveCount(0);
+
+    await page.setViewportSize(smallPhone);
+    await more.press("Enter");
+
+    const whole = page.getByRole("dialog", { name: "The whole headline" });
+    await expect(whole.getByText(/only one side can have it\.$/)).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press("Escape");
+    await expect(more).toBeFocused();
+
+    await page.setViewportSize(landscape);
     await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
     await expect(headlineOf(page)).toContainText("carry on");
     const { x, y, width, height } = (await page.locator("[data-tool=write]").boundingBox())!;
@@ -63,23 +76,6 @@ browserTest(
     await page.getByText(/^You wrote x=1/).waitFor();
   },
 );
-
-browserTest("a headline that is cut opens whole, and one that fits has no button", "blank", async (test) => {
-  const { page, url } = test;
-  const more = page.getByRole("button", { name: "The whole headline" });
-  await openCluster(page, `${url}#/run?n=3&s=7c1f`);
-  await page.keyboard.press("i");
-  await expect(headlineOf(page)).toContainText("cannot commit anything");
-  await expect(more).toHaveCount(0);
-
-  await page.setViewportSize(smallPhone);
-  await more.press("Enter");
-
-  const whole = page.getByRole("dialog", { name: "The whole headline" });
-  await expect(whole.getByText(/only one side can have it\.$/)).toBeInViewport({ ratio: 1 });
-  await page.keyboard.press("Escape");
-  await expect(more).toBeFocused();
-});
 
 browserTest(
   "the top bar ends its sentence when sites have lost their quorum",
@@ -101,7 +97,7 @@ browserTest(
 );
 
 browserTest(
-  "a notice, and the runs of a branch, cover no control",
+  "a notice, and the runs of a branch, cover no control, and in a short window the terminal opens in view",
   { hasTouch: true },
   async ({ page, url }) => {
     await openRun(page, url);
@@ -112,56 +108,52 @@ browserTest(
     await page.keyboard.press("b");
 
     await page.locator("[data-notice]").waitFor();
-    assert.deepEqual(await onScreens(page, WINDOWS, () => faultsOf(page)), []);
+    const windows = IS_LONG_FORM ? WINDOWS : [smallLaptop, smallLandscape, smallPhone];
+    assert.deepEqual(await onScreens(page, windows, () => faultsOf(page)), []);
+
+    await page.setViewportSize(landscape);
+    await page.locator("[data-drawer=terminal]").click();
+    await expect(page.locator("#terminal-line")).toBeInViewport();
   },
 );
 
-browserTest("a notice covers no control of the intro", "site", async ({ page }) => {
-  await page.setViewportSize(landscape);
-  await page.getByRole("button", { name: /^Crash the leader/ }).waitFor();
-  await page.evaluate(() => flotilla.pauseClock());
+browserTest(
+  "on small screens, the intro with a notice, Share, a story and a lesson are whole",
+  "site",
+  async ({ page, url }) => {
+    const faults: string[] = [];
+    const look = async (part: string) => {
+      await page.locator(part).waitFor();
+      await drawn(page);
+      faults.push(...await faultsOf(page));
+    };
+    await page.setViewportSize(landscape);
+    await page.getByRole("button", { name: /^Crash the leader/ }).waitFor();
+    await page.evaluate(() => flotilla.pauseClock());
+    await page.keyboard.press("h");
+    await look("[data-notice]");
 
-  await page.keyboard.press("h");
+    await page.locator("[data-notice]").getByRole("button").click();
+    await page.evaluate(() => flotilla.resumeClock());
+    await openPlayground(page);
+    await page.setViewportSize(smallLandscape);
+    await page.getByRole("button", { name: /^Share/ }).click();
+    await look("[data-run-link]");
+    await page.keyboard.press("Escape");
 
-  await page.locator("[data-notice]").waitFor();
-  await drawn(page);
-  assert.deepEqual(await faultsOf(page), []);
-});
+    await page.setViewportSize(landscape);
+    await page.locator(".centre [data-tool=cluster]").click();
+    await page.getByRole("menuitem", { name: "A partition, step by step" }).click();
+    await look(".centre:not(:has([data-headline]))");
 
-browserTest("in a short window, the terminal opens in view", "blank", async ({ page, url }) => {
-  await page.setViewportSize(landscape);
-  await openRun(page, url);
+    await page.setViewportSize(smallPhone);
+    await page.goto(`${url}#/learn/meet-the-crew/crash`);
+    await page.locator("[data-explains]").first().click();
+    await look("[data-lesson] aside");
 
-  await page.locator("[data-drawer=terminal]").click();
-
-  await expect(page.locator("#terminal-line")).toBeInViewport();
-});
-
-browserTest("on small screens, Share, a story and a lesson are whole", "site", async ({ page, url }) => {
-  const faults: string[] = [];
-  const look = async (part: string) => {
-    await page.locator(part).waitFor();
-    await drawn(page);
-    faults.push(...await faultsOf(page));
-  };
-  await openPlayground(page);
-  await page.setViewportSize(smallLandscape);
-  await page.getByRole("button", { name: /^Share/ }).click();
-  await look("[data-run-link]");
-  await page.keyboard.press("Escape");
-
-  await page.setViewportSize(landscape);
-  await page.locator(".centre [data-tool=cluster]").click();
-  await page.getByRole("menuitem", { name: "A partition, step by step" }).click();
-  await look(".centre:not(:has([data-headline]))");
-
-  await page.setViewportSize(smallPhone);
-  await page.goto(`${url}#/learn/meet-the-crew/crash`);
-  await page.locator("[data-explains]").first().click();
-  await look("[data-lesson] aside");
-
-  assert.deepEqual(faults, []);
-});
+    assert.deepEqual(faults, []);
+  },
+);
 
 /** Opens a simulated cluster, and pauses it once it has a leader. */
 async function openCluster(page: Page, address: string): Promise<void> {
