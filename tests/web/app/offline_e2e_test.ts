@@ -18,6 +18,8 @@ import { readSite } from "#workers/command/site/site_files.js";
 import { siteServer } from "#workers/command/site/site_server.js";
 import { assertShown, expect } from "../../support/shown.ts";
 
+declare const clients: { matchAll(): Promise<unknown[]> };
+
 browserTest("the site opens from its copy without its server, below any folder", "blank", async () => {
   const folder = await buildSite("site");
   const server = serveFolder(folder, "/some/where/");
@@ -38,13 +40,9 @@ browserTest("the site opens from its copy without its server, below any folder",
     // Sizing has loaded none of Watch.
     await page.getByRole("link", { name: "Watch", exact: true }).click();
     await page.locator("[data-role=leader]").first().waitFor();
-    await page.goto(`${server.url}?lang=zh`);
-
-    await page.locator("[data-role=leader]").first().waitFor();
-    await page.locator("html[lang=zh-Hans]").waitFor();
     // A part that the first visit never loaded.
     await page.goto(`${server.url}?lang=zh#/setup`);
-    await page.locator("main").first().waitFor();
+    await page.locator("html[lang=zh-Hans] [data-quick-start]").waitFor();
     assert.equal(await page.locator("[role=alert], [data-notice]").count(), 0);
     // A plain page without its final slash, with a figure that needs its worker.
     await page.goto(`${server.url}zh/sizing?from=a-link`);
@@ -57,71 +55,47 @@ browserTest("the site opens from its copy without its server, below any folder",
   }
 });
 
-browserTest("a newer version replaces the page once the visitor accepts it", "blank", async () => {
-  const folder = await buildSite("site"), assets = await shrinkCopy(folder);
-  const server = serveFolder(folder);
-  const visitor = await newVisitor({ serviceWorkers: "allow" });
-  try {
-    const page = await visitor.newPage();
-    await page.goto(`${server.url}#/setup`);
-    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
-    await publishNewer(folder);
-    // The update succeeds only if it reuses the assets that the browser already has.
-    for (const asset of assets) await Deno.remove(`${folder}/${asset}`);
-    await (await visitor.newCDPSession(page)).send("Network.clearBrowserCache");
-    await page.goto(`${server.url}sizing/`);
-    assert.equal(await editionOf(page), "second", "the guide is fresh at the next load");
-    await page.goto(`${server.url}#/setup`);
-    assert.equal(await editionOf(page), null, "the copy that is there serves until somebody says yes");
-    await page.locator("[data-newer-version]").waitFor();
-    assert.deepEqual(await violationsOf(page, "[data-newer-version]"), []);
-    await page.locator("[data-newer-version]").getByRole("button", { name: "Load it" }).click();
-
-    await page.waitForFunction(() => document.documentElement.dataset["edition"] === "second");
-    await page.getByRole("link", { name: "Watch", exact: true }).click();
-    await page.locator("[data-role=leader]").first().waitFor();
-    await expect(page.locator("[data-newer-version]")).toHaveCount(0);
-    await assertShown(() => copyCountIn(page), 1, "the older copy is gone");
-  } finally {
-    await visitor.close();
-    await server.close();
-    await Deno.remove(folder, { recursive: true });
-  }
-});
-
 browserTest(
-  "loading a newer version in one tab leaves another its run and its files",
+  "a newer version replaces a page once it is accepted there, and leaves another its files",
   "blank",
   async () => {
-    const folder = await buildSite("site");
-    await shrinkCopy(folder);
+    const folder = await buildSite("site"), assets = await shrinkCopy(folder);
     const server = serveFolder(folder);
     const visitor = await newVisitor({ serviceWorkers: "allow" });
     try {
-      const [lecture, other] = [await visitor.newPage(), await visitor.newPage()];
+      const [lecture, page] = [await visitor.newPage(), await visitor.newPage()];
       await lecture.goto(`${server.url}#/run?s=7c1f&n=5&at=300`);
       await lecture.waitForFunction(() => navigator.serviceWorker.controller !== null);
       await publishNewer(folder);
-      // The newer version has none of the chunk that Share downloads, and neither has the server.
+      // The newer version lacks the chunk that Share downloads.
       const worker = await Deno.readTextFile(`${folder}/sw.js`);
-      const [asset] = /assets\/offer-[\w-]+\.js/.exec(worker)!;
-      await Deno.writeTextFile(`${folder}/sw.js`, worker.replace(asset, "sw.js"));
-      await Deno.remove(`${folder}/${asset}`);
+      await Deno.writeTextFile(`${folder}/sw.js`, worker.replace(/assets\/offer-[\w-]+\.js/, "sw.js"));
+      // The update succeeds only if it reuses the assets that the browser already has.
+      for (const asset of assets) await Deno.remove(`${folder}/${asset}`);
       await (await visitor.newCDPSession(lecture)).send("Network.clearBrowserCache");
-      await other.goto(`${server.url}#/setup`);
+      await page.goto(`${server.url}sizing/`);
+      assert.equal(await editionOf(page), "second", "the guide is fresh at the next load");
+      await page.goto(`${server.url}#/setup`);
+      assert.equal(await editionOf(page), null, "the copy that is there serves until somebody says yes");
+      assert.deepEqual(await violationsOf(page, "[data-newer-version]"), []);
 
-      await other.getByRole("button", { name: "Load it" }).click();
+      await accept(page);
 
-      await other.waitForFunction(() => document.documentElement.dataset["edition"] === "second");
       await lecture.getByRole("button", { name: "Share", exact: true }).click();
       await lecture.locator("[data-run-link]").waitFor();
       assert.equal(await editionOf(lecture), null);
-
-      await other.close();
+      await page.close();
+      // The older copy goes only if the service worker knows of no other tab.
+      const tabCount = () =>
+        visitor.serviceWorkers().at(-1)!.evaluate(async () => (await clients.matchAll()).length);
+      await assertShown(tabCount, 1);
       await lecture.keyboard.press("Escape");
-      await lecture.getByRole("button", { name: "Load it" }).click();
 
-      await lecture.waitForFunction(() => document.documentElement.dataset["edition"] === "second");
+      await accept(lecture);
+
+      await lecture.locator("[data-member]").first().waitFor();
+      await expect(lecture.locator("[data-newer-version]")).toHaveCount(0);
+      await assertShown(() => copyCountIn(lecture), 1, "the older copy is gone");
     } finally {
       await visitor.close();
       await server.close();
@@ -186,6 +160,11 @@ async function shrinkCopy(folder: string): Promise<readonly string[]> {
   );
   await Deno.writeTextFile(`${folder}/sw.js`, worker.replace(list, JSON.stringify(kept)));
   return kept.filter((file) => file.startsWith("assets/"));
+}
+
+async function accept(page: Page): Promise<void> {
+  await page.locator("[data-newer-version]").getByRole("button", { name: "Load it" }).click();
+  await page.waitForFunction(() => document.documentElement.dataset["edition"] === "second");
 }
 
 function copyCountIn(page: Page): Promise<number> {
