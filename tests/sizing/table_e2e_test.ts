@@ -6,6 +6,7 @@ import type { Page } from "playwright-core";
 import { browserTest, newVisitor } from "../support/browser.ts";
 import { violationsOf } from "../support/watch_steps.ts";
 import { expect } from "../support/shown.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 
 const STATIC_PAGES = ["fault-tolerance/", "sizing/", "lessons/tolerance/"];
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
@@ -32,23 +33,45 @@ browserTest(
   },
 );
 
-browserTest("a row of a static page shows the rest, and opens in Sizing", "blank", async ({ page, url }) => {
-  await page.goto(`${url}fault-tolerance/`);
-  await page.locator("[data-hydrated]").waitFor();
+browserTest(
+  "a row of a static page shows the rest, also on a phone, and opens in Sizing",
+  "blank",
+  async ({ page, url }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto(`${url}fault-tolerance/`);
 
-  await press(page, "4 members");
+    // Each column has one heading.
+    const bottoms = await page.locator("[data-tolerance] > table > thead th").evaluateAll((headings) =>
+      headings.map((heading) => heading.getBoundingClientRect())
+        .filter(({ height }) => height > 10)
+        .map(({ bottom }) => Math.round(bottom))
+    );
 
-  assert.match(
-    await page.locator("[data-details]").innerText(),
-    /2\+1\+1[^]*not zone A[^]*3 of 7[^]*35,000 writes/,
-  );
-  assert.deepEqual(await violationsOf(page, "[data-tolerance]"), []);
-  await page.getByRole("link", { name: "Open in Sizing" }).click();
-  await expect(page.getByLabel("Members per zone")).toHaveValue("2+1+1");
-});
+    assert.deepEqual([bottoms.length, new Set(bottoms).size], [5, 1]);
+    await page.locator("[data-hydrated]").getByRole("button", { name: "5 members" }).click();
+    assert.match(await page.locator("[data-details]").innerText(), /20 min[^]*16 of 32[^]*4 copies/);
+
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await press(page, "4 members");
+
+    assert.match(
+      await page.locator("[data-details]").innerText(),
+      /2\+1\+1[^]*not zone A[^]*3 of 7[^]*35,000 writes/,
+    );
+    assert.deepEqual(await violationsOf(page, "[data-tolerance]"), []);
+    await page.getByRole("link", { name: "Open in Sizing" }).click();
+    await expect(page.getByLabel("Members per zone")).toHaveValue("2+1+1");
+  },
+);
 
 browserTest("the table fits every screen without sideways scrolling", "blank", async ({ page, url }) => {
-  for (const address of ["#/lab", "?lang=zh#/lab", "fault-tolerance/", "zh/fault-tolerance/"]) {
+  for (
+    const address of [
+      "#/lab",
+      "zh/fault-tolerance/",
+      ...IS_LONG_FORM ? ["?lang=zh#/lab", "fault-tolerance/"] : [],
+    ]
+  ) {
     await page.goto(url + address);
     await page.locator(address.includes("#") ? "[data-tolerance]" : "[data-hydrated]").waitFor();
     await page.locator("[data-members='5']").click();
@@ -68,40 +91,27 @@ browserTest("the table fits every screen without sideways scrolling", "blank", a
   }
 });
 
-browserTest("on a phone, each column of the table has one heading", "blank", async ({ page, url }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto(`${url}fault-tolerance/`);
-
-  const bottoms = await page.locator("[data-tolerance] > table > thead th").evaluateAll((headings) =>
-    headings.map((heading) => heading.getBoundingClientRect())
-      .filter(({ height }) => height > 10)
-      .map(({ bottom }) => Math.round(bottom))
-  );
-
-  assert.deepEqual([bottoms.length, new Set(bottoms).size], [5, 1]);
-  await page.locator("[data-hydrated]").getByRole("button", { name: "5 members" }).click();
-  assert.match(await page.locator("[data-details]").innerText(), /20 min[^]*16 of 32[^]*4 copies/);
-});
-
 browserTest(
-  "the simulation can be cancelled, agrees in every figure, and fills the CSV",
+  "the simulation can be cancelled, agrees in every figure, fills the CSV, and says that it needs workers",
   "blank",
   async ({ page, url }) => {
-    await openSimulation(page, url);
+    await page.goto(`${url}fault-tolerance/`);
+    await page.locator("[data-hydrated]").getByText("Check by simulation").click();
     await press(page, "Simulate");
     await press(page, "Cancel");
     await page.locator("[data-simulation=cancelled]").waitFor();
 
+    if (!IS_LONG_FORM) await page.evaluate(simulateSmallSizes);
     await press(page, "Simulate");
 
     // Thousands of simulated clusters take minutes on a busy machine.
     await page.locator("[data-simulation=finished]").waitFor({ timeout: 600_000 });
-    await page.getByText("72 of 72 simulated figures agree").waitFor();
+    await page.getByText(`${IS_LONG_FORM ? "72 of 72" : "40 of 40"} simulated figures agree`).waitFor();
     const lines = (await download(page, "This table (CSV)")).trim().split("\r\n").map((line) =>
       line.split(",")
     );
     const column = (name: string) => lines.slice(1).map((fields) => fields[lines[0]!.indexOf(name)]);
-    assert.equal(column("toleratedFailures measured").join(""), "001122334");
+    assert.equal(column("toleratedFailures measured").join(""), IS_LONG_FORM ? "001122334" : "00112");
     assert.equal(column("commitUpdatesPerWrite")[2], "4");
     assert.equal(
       (await download(page, "All failure combinations (CSV)")).trim().split("\r\n").length,
@@ -111,18 +121,9 @@ browserTest(
       await download(page, "Simulated outages (CSV)"),
       /^members,years,outages,[^\r]*\r\n1,\d+,[1-9]/,
     );
-  },
-);
 
-browserTest(
-  "without workers the table stays, and the page gives the reason",
-  "blank",
-  async ({ page, url }) => {
-    await openSimulation(page, url);
     await page.evaluate(() => Object.defineProperty(globalThis, "Worker", { value: undefined }));
-
     await press(page, "Simulate");
-
     await page.getByText("The simulation needs Web Workers").waitFor();
     assert.equal((await rowsOf(page)).length, 9);
   },
@@ -138,9 +139,14 @@ browserTest("the table's released addresses open it with their settings", "blank
   }
 });
 
-async function openSimulation(page: Page, url: string): Promise<void> {
-  await page.goto(`${url}fault-tolerance/`);
-  await page.locator("[data-hydrated]").getByText("Check by simulation").click();
+/** Runs in the page. Empties the workers' tasks for more than five members, which measured_slow_test.ts runs. */
+function simulateSmallSizes(): void {
+  const { postMessage } = Worker.prototype;
+  Worker.prototype.postMessage = function (message, ...rest) {
+    const task = message.argumentList?.find(({ value }) => value?.to !== undefined)?.value;
+    if ((task?.size ?? task?.plan.locations.length) > 5) task.to = task.from;
+    postMessage.call(this, message, ...rest);
+  };
 }
 
 async function download(page: Page, button: string): Promise<string> {
