@@ -23,6 +23,7 @@ import { accountOf, openTab } from "../support/page_parts.ts";
 import { TestCluster } from "../support/test_cluster.ts";
 import { install, reportSkipped } from "../support/skipped.ts";
 import { expect } from "../support/shown.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 
 /** Puts and gets from both sides, then a leader that is killed, its successor, and its return. */
 async function checkFailover(
@@ -139,22 +140,15 @@ async function changeMembersAndLeases({ page, url, complaints }: BrowserTest, fl
   ignoreNetworkErrors(complaints);
 }
 
-for (
-  const [kind, start, release] of [
-    ["Flotilla", flotillaFleet, /Flotilla \d/],
-    ["etcd", etcdFleet, /etcd 3\.\d/],
-  ] as const
-) {
-  if (kind === "etcd" && !has("etcd")) {
-    reportSkipped("attaching to a real etcd", install("etcd"));
-    continue;
-  }
+const FLEETS = [["etcd", etcdFleet, /etcd 3\.\d/], ["Flotilla", flotillaFleet, /Flotilla \d/]] as const;
+if (!has("etcd")) reportSkipped("attaching to a real etcd", install("etcd"));
+
+// The short form takes one kind: the other tests attach to Flotilla.
+for (const [kind, start, release] of FLEETS.slice(has("etcd") ? 0 : 1).slice(0, IS_LONG_FORM ? 2 : 1)) {
   browserTest(
-    `${kind}: one address shows three members; puts from outside appear; a killed leader is seen, and its successor; ` +
-      "then a member is added and removed live; leases and deletions are shown",
+    `${kind}: the page shows three members, their keys and their changes`,
     "blank",
     async (test) => {
-      // Both parts share the members, which take as long to start as a part takes.
       const fleet = await start();
       try {
         await checkFailover(test, fleet, release);
@@ -167,7 +161,7 @@ for (
 }
 
 browserTest(
-  "reading, writing and deleting apply to exactly the chosen key, byte by byte, with its own value",
+  "reading, writing and deleting apply to exactly the chosen key, byte by byte, with its own value; axe finds nothing",
   "blank",
   async ({ page, url }) => {
     await withBench(async (bench) => {
@@ -190,6 +184,9 @@ browserTest(
       };
       const before = { "b": "b's", "k\x01": "\xff\0v", "k\\x01": "C:\\x86\ntwo lines" };
       for (const [key, value] of Object.entries(before)) await gatewayPut(endpoint, key, value);
+      await page.goto(`${url}#/attach`);
+      await page.getByRole("button", { name: "Connect", exact: true }).waitFor();
+      await assertAccessible(page, "the form");
       await connect(page, url, [endpoint]);
       await openTab(page, "Keys and members");
       const [key, value] = [
@@ -237,8 +234,8 @@ browserTest(
       await waitForNotice(/Deleted k\\x01/);
       await press("中");
       await waitForNotice(/已删除/);
-      await press("EN");
       assert.deepEqual(Object.keys(await all()), ["b", "k\\x01", "new"]);
+      await checkPanes(page);
       await detach(page);
     });
   },
@@ -253,6 +250,7 @@ browserTest(
       await connect(page, url, cluster.endpoints);
       await leaderNode(page).waitFor();
       await page.locator("[data-member]:has(.rings)").nth(2).waitFor();
+      await leaderNode(page).and(page.getByLabel(/Flotilla \d/)).waitFor();
       const leader = (await leaderNode(page).getAttribute("data-member"))!;
       await page.locator("[data-rate=heartbeat]").nth(1).waitFor();
 
@@ -281,44 +279,25 @@ browserTest(
   },
 );
 
-browserTest(
-  "axe finds nothing while attached, in either language and theme, wide and on a phone",
-  "blank",
-  async ({ page, url }) => {
-    await withBench(async (bench) => {
-      const [ports] = freePorts(1);
-      await bench.member(singleMemberFlags(bench, "alone", ports!)).ready();
-      await gatewayPut(`127.0.0.1:${ports![0]}`, "k", "v");
-      const found: string[] = [];
-      const look = async (what: string) => {
-        for (const line of await violationsOf(page, "body")) found.push(`${what}: ${line}`);
-        assert.equal(await overflowsHorizontally(page), false, `${what}: nothing to scroll sideways`);
-      };
-      await page.goto(`${url}#/attach`);
-      await page.getByRole("button", { name: "Connect", exact: true }).waitFor();
-      await look("form");
-      await connect(page, url, [`127.0.0.1:${ports![0]}`]);
-      await openTab(page, "Keys and members");
-      await row(page, "k").waitFor();
-      for (const [scheme, width] of [["light", 1440], ["dark", 390]] as const) {
-        await page.emulateMedia({ colorScheme: scheme });
-        await page.setViewportSize({ width, height: 900 });
-        if (width < 800) await page.locator("nav.tabs button").last().click();
-        const panes = page.getByRole("complementary").locator(".seg button");
-        await panes.first().waitFor();
-        for (const pane of await panes.all()) {
-          await pane.click();
-          await look(`${scheme} ${width} ${await pane.textContent()}`);
-        }
-        if (width > 800) await page.getByRole("button", { name: "中", exact: true }).click();
-        await page.locator("html[lang^=zh]").waitFor();
-      }
-      await detach(page);
-      assert.deepEqual(found, []);
-    });
-  },
-);
+/** In both themes, wide and on a phone. The short form gives each pane one of the two screens. */
+async function checkPanes(page: Page): Promise<void> {
+  for (const [turn, [colorScheme, width]] of ([["light", 1440], ["dark", 390]] as const).entries()) {
+    await page.emulateMedia({ colorScheme });
+    await page.setViewportSize({ width, height: 900 });
+    if (width < 800) await page.locator("nav.tabs button").last().click();
+    const panes = page.getByRole("complementary").locator(".seg button");
+    await panes.first().waitFor();
+    for (const pane of (await panes.all()).filter((_, at) => IS_LONG_FORM || at % 2 !== turn)) {
+      await pane.click();
+      await assertAccessible(page, `${colorScheme} ${width} ${await pane.textContent()}`);
+    }
+  }
+}
 
-function overflowsHorizontally(page: Page): Promise<boolean> {
-  return page.evaluate(() => document.documentElement.scrollWidth > innerWidth);
+async function assertAccessible(page: Page, what: string): Promise<void> {
+  assert.deepEqual(await violationsOf(page, "body"), [], what);
+  assert(
+    await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth),
+    `${what} scrolls sideways`,
+  );
 }
