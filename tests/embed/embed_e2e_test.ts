@@ -12,7 +12,7 @@ import { expect } from "../support/shown.ts";
 import { layoutFaults } from "../support/text_boxes.ts";
 
 browserTest(
-  "two embedded clusters stay paused until clicked, and run side by side",
+  "two embedded clusters stay paused until clicked, run side by side, pause while hidden, and pass keys back",
   "harness",
   async ({ page }) => {
     await withHost(async ({ site, host }) => {
@@ -25,6 +25,10 @@ browserTest(
       const own = requests.filter((url) => url.startsWith(site)).map((url) => url.slice(site.length)).sort();
       assert.deepEqual(own, ["embed.js", "pictures/cluster-5.svg", "pictures/split-vote.svg"]);
 
+      const words = await first.locator("span").boundingBox();
+      const picture = await first.locator("button img").boundingBox();
+      assert(words!.y >= picture!.y + picture!.height, "the picture covers the words");
+
       await page.evaluate(() => {
         const told: string[] = [];
         for (const kind of ["start", "leader"]) {
@@ -35,8 +39,11 @@ browserTest(
         }
       });
       await first.getByRole("button").click();
+      const moment = await frameOf(page, "moments");
+      await moment.locator("[data-embed=begun]").waitFor();
+      await checkPauseAndKeys(page, moment);
       await second.getByRole("button").click();
-      const [moment, cluster] = [await frameOf(page, "moments"), await frameOf(page, "run")];
+      const cluster = await frameOf(page, "run");
 
       // The moment is past its split vote when a later term has a leader.
       await moment.locator("[data-role=leader]").first().waitFor();
@@ -50,20 +57,15 @@ browserTest(
       await cluster.locator("[data-role=leader]").click();
       await cluster.getByRole("menuitem", { name: /Crash/ }).click();
       await cluster.locator("[data-role=stopped]").waitFor();
-    });
 
-    const silent = await page.context().browser()!.newContext({ javaScriptEnabled: false });
-    try {
-      await withHost(async ({ host }) => {
-        const reader = await silent.newPage();
-        await reader.goto(host);
-        const picture = reader.locator("#first img");
-        await picture.waitFor();
-        assert((await picture.boundingBox())!.height > 100, "the picture stands in the page");
-      });
-    } finally {
-      await silent.close();
-    }
+      await page.goto("about:blank");
+      await using silent = await page.context().browser()!.newContext({ javaScriptEnabled: false });
+      const reader = await silent.newPage();
+      await reader.goto(host);
+      const image = reader.locator("#first img");
+      await image.waitFor();
+      assert((await image.boundingBox())!.height > 100, "the picture stands in the page");
+    });
   },
 );
 
@@ -102,50 +104,6 @@ browserTest(
 );
 
 browserTest(
-  "an embed describes itself, pauses while hidden, and passes keys back to the host page",
-  "harness",
-  async ({ page }) => {
-    await withHost(async ({ host }) => {
-      await page.goto(host);
-      const first = page.locator("#first");
-      await first.getByRole("button").waitFor();
-      await page.evaluate(drawEverything);
-      const words = await first.locator("span").boundingBox();
-      const picture = await first.locator("button img").boundingBox();
-      assert(words!.y >= picture!.y + picture!.height, "the picture covers the words");
-
-      await first.getByRole("button").click();
-      const cluster = await frameOf(page, "moments");
-      await cluster.locator("[data-embed=begun]").waitFor();
-      const clockIs = (expected: "paused" | "running") =>
-        cluster.waitForFunction(
-          (wanted) => document.querySelector("[data-clock]")!.getAttribute("data-clock") === wanted,
-          expected,
-        );
-      await clockIs("running");
-      // As a deck fades to its next slide.
-      await first.evaluate((element: HTMLElement) => (element.style.opacity = "0"));
-      await clockIs("paused");
-      await first.evaluate((element: HTMLElement) => (element.style.opacity = "1"));
-      await clockIs("running");
-
-      await page.evaluate(() =>
-        addEventListener(
-          "keydown",
-          ({ key }) => (document.body.dataset["keys"] = `${document.body.dataset["keys"] ?? ""}${key} `),
-        )
-      );
-      await page.keyboard.press("PageDown");
-      await page.waitForFunction(() => document.body.dataset["keys"] === "PageDown ");
-      await page.keyboard.press("Escape");
-      await page.waitForFunction(() => document.activeElement === document.body);
-      await page.keyboard.press("ArrowRight");
-      await page.waitForFunction(() => document.body.dataset["keys"] === "PageDown ArrowRight ");
-    });
-  },
-);
-
-browserTest(
   "no text overlaps in an embedded page of any usual size",
   "blank",
   async ({ page, url }) => {
@@ -176,6 +134,34 @@ browserTest(
     }
   },
 );
+
+async function checkPauseAndKeys(page: Page, frame: Frame): Promise<void> {
+  const first = page.locator("#first");
+  const clockIs = (expected: "paused" | "running") =>
+    frame.waitForFunction(
+      (wanted) => document.querySelector("[data-clock]")!.getAttribute("data-clock") === wanted,
+      expected,
+    );
+  await clockIs("running");
+  // As a deck fades to its next slide.
+  await first.evaluate((element: HTMLElement) => (element.style.opacity = "0"));
+  await clockIs("paused");
+  await first.evaluate((element: HTMLElement) => (element.style.opacity = "1"));
+  await clockIs("running");
+
+  await page.evaluate(() =>
+    addEventListener(
+      "keydown",
+      ({ key }) => (document.body.dataset["keys"] = `${document.body.dataset["keys"] ?? ""}${key} `),
+    )
+  );
+  await page.keyboard.press("PageDown");
+  await page.waitForFunction(() => document.body.dataset["keys"] === "PageDown ");
+  await page.keyboard.press("Escape");
+  await page.waitForFunction(() => document.activeElement === document.body);
+  await page.keyboard.press("ArrowRight");
+  await page.waitForFunction(() => document.body.dataset["keys"] === "PageDown ArrowRight ");
+}
 
 /** The tests' page is laid out and not drawn, so its clusters would count as unseen, and wait. */
 function drawEverything(): void {

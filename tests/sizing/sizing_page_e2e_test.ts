@@ -33,10 +33,22 @@ browserTest(
 );
 
 browserTest(
-  "on a phone the description opens as a sheet",
+  "on a phone, a selected row plays within the screen, and the description opens as a sheet",
   "blank",
   async ({ page, url }) => {
-    await openStill(page, `${url}#/lab?sites=3`, 390);
+    await openStill(page, `${url}#/lab?sites=2+2+1`, 390);
+
+    await row(page, "link:A-B").click();
+
+    await page.locator(".opened [data-outcome=continue]").waitFor();
+    await assertShown(async () => {
+      const [chosen, picture] = [
+        await row(page, "link:A-B").boundingBox(),
+        await page.locator(".opened").boundingBox(),
+      ];
+      return chosen!.y > 0 && picture!.y + picture!.height <= 768;
+    }, true);
+
     await press(page, /Edit$/);
     await page.getByRole("dialog").getByLabel("Members per site").fill("x, y, z");
     await page.getByRole("dialog").getByRole("button", { name: "Zones" }).click();
@@ -45,28 +57,16 @@ browserTest(
   },
 );
 
-browserTest("on a phone, a selected row plays within the screen", "blank", async ({ page, url }) => {
-  await openStill(page, `${url}#/lab?sites=2+2+1`, 390);
-
-  await row(page, "link:A-B").click();
-
-  await page.locator(".opened [data-outcome=continue]").waitFor();
-  await assertShown(async () => {
-    const [chosen, picture] = [
-      await row(page, "link:A-B").boundingBox(),
-      await page.locator(".opened").boundingBox(),
-    ];
-    return chosen!.y > 0 && picture!.y + picture!.height <= 768;
-  }, true);
-});
-
 browserTest(
-  "the sizes fit the screen, a member is dragged, and a played row breaks no rule of axe",
+  "the sizes fit the screen, a member is dragged, and chosen rows show in forced colours and break no rule of axe",
   "blank",
   async ({ page, url }) => {
     await openStill(page, `${url}#/lab`);
     const field = page.getByLabel(/Members per (site|zone)/);
     assert.ok((await page.locator("[data-members='9']").boundingBox())!.y < 700);
+    await page.emulateMedia({ forcedColors: "active" });
+    await expect(page.locator("[data-tolerance] tr.chosen").first()).toHaveCSS("outline-style", "solid");
+    await page.emulateMedia({ forcedColors: null });
 
     await field.fill("fra=3, ams=2");
     await page.locator("[data-site=fra] [draggable]").first().dragTo(page.getByLabel(/Add a (site|zone)/));
@@ -79,6 +79,9 @@ browserTest(
     await row(page, "site:C").getByRole("button").press("ArrowDown");
     await page.getByText("A leader in C would reach every site").waitFor();
     assert.deepEqual(await violationsOf(page, "main"), []);
+
+    await page.emulateMedia({ forcedColors: "active" });
+    await expect(page.locator("tr.selected").first()).toHaveCSS("outline-style", "solid");
   },
 );
 

@@ -24,10 +24,15 @@ const SCREENS = [
 ] as const;
 
 browserTest(
-  "a drill goes on after a reload, a file is edited and kept, and Escape leaves the terminal",
+  "a drill begins once its worker loads and goes on after a reload, a file is kept, and Escape leaves the terminal",
   "blank",
-  async ({ page, url }) => {
+  async ({ page, url, complaints }) => {
+    await page.route("**/drill_worker*", (route) => route.abort());
     await page.goto(`${url}#/incidents/quota-full`);
+    await page.getByRole("alert").getByText("could not be loaded").waitFor();
+    complaints.length = 0;
+    await page.unroute("**/drill_worker*");
+    await page.getByRole("button", { name: "Start again" }).click();
     await page.locator("[data-drill]").waitFor();
     await type(page, "hostname > name.txt", "hostname > name.txt");
     await page.keyboard.type("vi etcd.service\n");
@@ -147,22 +152,5 @@ browserTest(
     }
 
     assert.deepEqual(faults, []);
-  },
-);
-
-browserTest(
-  "a drill whose worker cannot be loaded says so, and begins when it can",
-  "blank",
-  async ({ page, url, complaints }) => {
-    const worker = "**/drill_worker*";
-    await page.route(worker, (route) => route.abort());
-    await page.goto(`${url}#/incidents/one-endpoint`);
-    await page.getByRole("alert").getByText("could not be loaded").waitFor();
-    complaints.length = 0;
-
-    await page.unroute(worker);
-    await page.getByRole("button", { name: "Start again" }).click();
-
-    await page.locator("[data-drill=one-endpoint]").waitFor();
   },
 );

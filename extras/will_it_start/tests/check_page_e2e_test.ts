@@ -38,7 +38,7 @@ browserTest(
 );
 
 browserTest(
-  "nine members fit a laptop and a phone, and axe finds nothing",
+  "nine members fit a laptop and a phone, axe finds nothing, and a name leads to its band, whose label covers no text",
   "blank",
   async ({ page, url }) => {
     for (const [language, colorScheme, width] of [["en", "light", 1366], ["zh", "dark", 390]] as const) {
@@ -56,18 +56,7 @@ browserTest(
         await box.evaluate((one) => one.scrollHeight <= one.clientHeight + 1),
         "the marks wrap as the text does",
       );
-    }
-  },
-);
 
-browserTest(
-  "a member's name leads to its band, whose label covers no text",
-  "blank",
-  async ({ page, url }) => {
-    for (const width of [1366, 390]) {
-      await page.setViewportSize({ width, height: 800 });
-      await page.goto(`${url}#/will-it-start`);
-      const box = page.locator("[data-config-box]");
       await box.fill(WRITERS.procfile(correctMembers("procfile", 9)));
 
       for (const key of [...Array(8).fill("Tab"), "Enter"]) await page.keyboard.press(key);

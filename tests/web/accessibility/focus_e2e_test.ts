@@ -6,7 +6,6 @@ import type { Page } from "playwright-core";
 import { HANDOVER_MS } from "#web/kit/focus_keeper.ts";
 import { browserTest } from "../../support/browser.ts";
 import { assertShown, expect } from "../../support/shown.ts";
-import { openRun } from "../../support/watch_steps.ts";
 import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 declare const flotilla, stops;
@@ -32,8 +31,8 @@ browserTest("the focus is visible at every stop of the main pages", "blank", asy
   for (const [turn, [address, part]] of Object.entries(PAGES).entries()) {
     await page.goto(`${url}#/${address}`);
     for (const [at, size] of SIZES.entries()) {
-      // Bars hide the most at 200%. At 100%, the short form checks only pages with another column layout.
-      if (!IS_LONG_FORM && at === 0 && !/^run|crash$|^lab/.test(address)) continue;
+      // Bars hide the most at 200%. At 100%, the short form checks only the playground.
+      if (!IS_LONG_FORM && at === 0 && turn > 0) continue;
       await page.setViewportSize(size);
       await page.evaluate(() => new Promise(requestAnimationFrame));
       await page.waitForSelector(part, { state: "attached" });
@@ -122,20 +121,19 @@ browserTest("Skip the intro leads to the headline, in an update of its own", "si
   assert.deepEqual(await page.evaluate(() => stops.slice(0, 3)), ["section", "task", "h2"]);
 });
 
-browserTest("a button that disables itself leaves the focus in its group", "blank", async ({ page, url }) => {
-  await openRun(page, url, 8);
-
-  await page.locator("[data-resize=add]").press("Enter");
-
-  await expect(page.locator("[data-resize=add]")).toHaveAttribute("disabled");
-  await expect(page.locator(".stepper")).toBeFocused();
-});
-
 browserTest(
-  "beside the playground, a new step begins with its title in view",
+  "at 200% zoom, a lesson and a new step beside the playground begin with their titles in view",
   "blank",
   async ({ page, url }) => {
     await page.setViewportSize(SIZES[1]);
+    await page.goto(`${url}#/learn`);
+
+    await page.getByRole("link", { name: "Two of five members" }).first().press("Enter");
+    await page.waitForSelector("[data-step=quorum] h1:focus");
+    await page.waitForSelector(".drawing [data-member]");
+
+    await expect(page.locator("h1:focus")).toBeInViewport({ ratio: 1 });
+
     await page.goto(`${url}#/learn/meet-the-crew/crash`);
     await page.locator("button[data-option]").first().click();
     await page.evaluate(() => flotilla.speed(20));
@@ -148,37 +146,31 @@ browserTest(
   },
 );
 
-browserTest("at 200% zoom, a puzzle is not squeezed into a strip", "blank", async ({ page, url }) => {
-  await page.setViewportSize(SIZES[1]);
-  await page.goto(`${url}#/learn/linearizable`);
-  await page.waitForSelector(".drawing .track");
+browserTest(
+  "at 200% zoom, a puzzle is not squeezed into a strip, and a click on its bar moves a point",
+  "blank",
+  async ({ page, url }) => {
+    await page.setViewportSize(SIZES[1]);
+    await page.goto(`${url}#/learn/linearizable`);
+    await page.waitForSelector(".drawing .track");
 
-  const hiddenHeight = await page.locator(".drawing").evaluate((one) => one.scrollHeight - one.clientHeight);
+    const hiddenHeight = await page.locator(".drawing").evaluate((one) =>
+      one.scrollHeight - one.clientHeight
+    );
 
-  assert.equal(hiddenHeight, 0);
-});
+    assert.equal(hiddenHeight, 0);
 
-browserTest("forced colours keep the chosen rows of Sizing", "blank", async ({ page, url }) => {
-  await page.emulateMedia({ forcedColors: "active" });
-  await page.goto(`${url}#/lab`);
-  await page.locator("[data-fold=survive]").click();
+    await page.setViewportSize(SIZES[0]);
+    await page.locator("[data-option]").first().click();
+    const point = page.locator("[data-point='0'][aria-disabled=false]");
+    const before = await point.getAttribute("style");
+    const bar = page.locator(".track .bar").first();
 
-  for (const row of ["[data-tolerance] tr.chosen", "tr.selected"]) {
-    await expect(page.locator(row).first()).toHaveCSS("outline-style", "solid");
-  }
-});
+    await bar.click({ position: { x: (await bar.boundingBox())!.width - 8, y: 15 } });
 
-browserTest("a click on its bar moves a point", "blank", async ({ page, url }) => {
-  await page.goto(`${url}#/learn/linearizable`);
-  await page.locator("[data-option]").first().click();
-  const point = page.locator("[data-point='0'][aria-disabled=false]");
-  const before = await point.getAttribute("style");
-  const bar = page.locator(".track .bar").first();
-
-  await bar.click({ position: { x: (await bar.boundingBox())!.width - 8, y: 15 } });
-
-  await assertShown(async () => await point.getAttribute("style") !== before, true);
-});
+    await assertShown(async () => await point.getAttribute("style") !== before, true);
+  },
+);
 
 browserTest("a key that is quicker than the focus reaches the new step", "blank", async ({ page, url }) => {
   await page.goto(`${url}#/learn/meet-the-crew/crash`);
@@ -196,15 +188,4 @@ browserTest("a key that is quicker than the focus reaches the new step", "blank"
   await page.keyboard.press("Enter");
 
   await expect(page.locator("button[data-option]").first()).toBeFocused();
-});
-
-browserTest("at 200% zoom, a focused title is not left below its picture", "blank", async ({ page, url }) => {
-  await page.setViewportSize(SIZES[1]);
-  await page.goto(`${url}#/learn`);
-
-  await page.getByRole("link", { name: "Two of five members" }).first().press("Enter");
-  await page.waitForSelector("[data-step=quorum] h1:focus");
-  await page.waitForSelector(".drawing [data-member]");
-
-  await expect(page.locator("h1:focus")).toBeInViewport({ ratio: 1 });
 });

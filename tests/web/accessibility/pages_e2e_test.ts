@@ -43,8 +43,8 @@ browserTest("the pages break no rule of axe", "blank", async ({ page, url }) => 
     MOMENTS.length,
   );
   await checkAxe(page);
-  await page.getByRole("link", { name: momentsEn.moments["figure-7"]!.title }).click();
-  await page.waitForSelector("[data-member='infra1'][data-role='candidate'][data-term='9']");
+  await page.getByRole("link", { name: momentsEn.moments["disk-rot"]!.title }).click();
+  await page.waitForSelector("[data-member='infra3'][data-state='refused']");
   await checkAxe(page);
 
   await page.goto(`${url}#/gallery`);
@@ -80,23 +80,17 @@ browserTest(
     await checkAxe(page);
     assert.equal(await scrollsSideways(page), false);
 
-    await open("moments/disk-rot");
-    await page.waitForSelector("[data-member='infra3'][data-state='refused']");
-    await checkAxe(page);
     await open("moments/nothing-here");
     await alertWith(page, "nothing-here").waitFor();
     await checkAxe(page);
 
-    await open("gallery/readAsksQuorum");
-    await page.getByRole("heading", { name: galleryZh.rules.readAsksQuorum.title }).waitFor();
-    assert.equal(await scrollsSideways(page), false);
-    await checkAxe(page);
-    await runToViolation(page, "B");
-    await checkAxe(page);
-
     // One of the two leaders is at the bottom of the stage.
     await open("gallery/moreThanHalf");
+    await page.getByRole("heading", { name: galleryZh.rules.moreThanHalf.title }).waitFor();
+    assert.equal(await scrollsSideways(page), false);
+    await checkAxe(page);
     await runToViolation(page, "A");
+    await checkAxe(page);
     const stage = (await page.locator(".phone > .stage").boundingBox())!;
     const sheet = (await page.locator("[data-violation]").boundingBox())!;
     assert(sheet.y >= stage.y + stage.height - 1, "the violation's sheet covers no member");

@@ -72,52 +72,32 @@ browserTest("after the mouse there is no ring, and the keys act on the stage", "
   }
 });
 
-browserTest("after the mouse, Tab and the arrows bring the ring back", "blank", async ({ page, url }) => {
-  await openRun(page, url);
-  const choices = page.getByRole("button", { name: "Write through which member?" });
-
-  await choices.click();
-  await expect(page.getByRole("menuitem").first()).toBeFocused();
-  await page.keyboard.press("ArrowDown");
-  assert.equal((await page.evaluate(shownRing)).length, 1);
-  await page.keyboard.press("Escape");
-  await expect(choices).toBeFocused();
-
-  await choices.click();
-  await page.keyboard.press("Escape");
-  await page.keyboard.press("Tab");
-  assert.deepEqual(await page.evaluate(shownRing), ['a ring around button "Read x"']);
-});
-
-browserTest("a click without a pointer keeps the focus on the page", "blank", async ({ page, url }) => {
-  await openRun(page, url, 8);
-  await page.locator("[data-tool=read]").click();
-
-  await page.locator("[data-resize=add]").evaluate((button: HTMLElement) => {
-    button.focus();
-    button.click();
-  });
-
-  await expect(page.locator(".stepper")).toBeFocused();
-});
-
-browserTest("Page Down scrolls a list that Tab has reached", "blank", async ({ page, url }) => {
-  await openRun(page, url);
-  await page.locator("[data-tool=read]").click();
-  await page.keyboard.press("Tab");
-
-  await page.locator(".account").press("PageDown");
-
-  await page.evaluate(() => new Promise(requestAnimationFrame));
-  await expect(page.locator("[data-clock=running]")).toBeVisible();
-});
-
 browserTest(
-  "a drag that is released off the stage leaves no member on the pointer",
+  "after the mouse, the keys get the ring and their lists back, and no drag or focus is left behind",
   "blank",
-  async (test) => {
-    const { page, url } = test;
-    await openRun(page, url);
+  async ({ page, url }) => {
+    await openRun(page, url, 8);
+    await page.evaluate(() => flotilla.speed(1 / 80));
+    const choices = page.getByRole("button", { name: "Write through which member?" });
+
+    await choices.click();
+    await expect(page.getByRole("menuitem").first()).toBeFocused();
+    await page.keyboard.press("ArrowDown");
+    assert.equal((await page.evaluate(shownRing)).length, 1);
+    await page.keyboard.press("Escape");
+    await expect(choices).toBeFocused();
+
+    await choices.click();
+    await page.keyboard.press("Escape");
+    await page.keyboard.press("Tab");
+    assert.deepEqual(await page.evaluate(shownRing), ['a ring around button "Read x"']);
+
+    // Page Down scrolls a list that Tab has reached, and does not step.
+    await page.locator(".account").press("PageDown");
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    await expect(page.locator("[data-clock=running]")).toBeVisible();
+
+    // A drag that is released off the stage leaves no member on the pointer.
     const stage = (await page.locator(".stage").boundingBox())!;
     await page.locator("[data-member=infra1]").hover();
     await page.mouse.down();
@@ -128,6 +108,15 @@ browserTest(
 
     await page.evaluate(() => new Promise(requestAnimationFrame));
     assert.equal(await page.locator(".stage").getByText("Isolate").count(), 0);
+
+    // A click without a pointer, on a button that disables itself, leaves the focus in its group.
+    await page.evaluate(() => flotilla.speed(1));
+    await page.locator("[data-resize=add]").evaluate((button: HTMLElement) => {
+      button.focus();
+      button.click();
+    });
+    await expect(page.locator("[data-resize=add]")).toHaveAttribute("disabled");
+    await expect(page.locator(".stepper")).toBeFocused();
   },
 );
 

@@ -5,13 +5,14 @@ import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
 import { inspectorOf } from "../../support/page_parts.ts";
-import { makeLeader, openPlayground, openRun, violationsOf } from "../../support/watch_steps.ts";
+import { makeLeader, openPlayground, violationsOf } from "../../support/watch_steps.ts";
 import { openTab } from "../inspector/tabs.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 declare const flotilla: FlotillaConsole;
 
 browserTest(
-  "the palette, the list of keys, a followed entry and the disk tab break no rule of axe",
+  "the palette, the list of keys, a followed entry, the disk tab and the drawers break no rule of axe",
   "site",
   async ({ page }) => {
     await openPlayground(page);
@@ -43,27 +44,22 @@ browserTest(
     await page.locator("[data-record=hardState]").last().click();
     await inspectorOf(page).getByRole("heading", { name: "Term, vote and commit" }).waitFor();
     assert.deepEqual(await violationsOf(page, ".inspector"), []);
+
+    await page.keyboard.press("Escape");
+    const drawers = ["spacetime", "meters", "events", "terminal"];
+    for (const [turn, [colorScheme, language]] of ([["light", "EN"], ["dark", "中"]] as const).entries()) {
+      await page.emulateMedia({ colorScheme });
+      await page.getByRole("button", { name: language, exact: true }).click();
+      await page.getByRole("button", { name: language, exact: true, pressed: true }).waitFor();
+      for (const name of drawers.filter((_, at) => IS_LONG_FORM || at % 2 !== turn)) {
+        await page.locator(`[data-drawer=${name}]`).click();
+        await page.locator(`.pane.${name} h2, #terminal-line`).first().waitFor();
+        if (name === "spacetime") {
+          await page.locator("[data-drawer=history]").click();
+          await page.locator(".pane.history h2").waitFor();
+        }
+        assert.deepEqual(await violationsOf(page, ".drawer"), [], `${colorScheme} ${name}`);
+      }
+    }
   },
 );
-
-browserTest("no drawer breaks a rule of axe, in either language or theme", "blank", async ({ page, url }) => {
-  await openRun(page, url);
-  await page.evaluate(() => flotilla.put("x", "1").then(() => flotilla.pauseClock()));
-  const found: string[] = [];
-  for (const scheme of ["light", "dark"] as const) {
-    await page.emulateMedia({ colorScheme: scheme });
-    for (const name of ["spacetime", "meters", "events", "terminal"] as const) {
-      await page.locator(`[data-drawer=${name}]`).click();
-      await page.locator(`.pane.${name} h2, #terminal-line`).first().waitFor();
-      if (name === "spacetime") {
-        await page.locator("[data-drawer=history]").click();
-        await page.locator(".pane.history h2").waitFor();
-      }
-      for (const line of await violationsOf(page, ".drawer")) found.push(`${scheme} ${name}: ${line}`);
-    }
-    await page.locator("[data-drawer=terminal]").click();
-    await page.getByRole("button", { name: "中", exact: true }).click();
-    await page.locator("html[lang^=zh]").waitFor();
-  }
-  assert.deepEqual(found, []);
-});

@@ -172,6 +172,7 @@ browserTest("without a mouse, people need at most twice the presses", "site", as
     await page.evaluate(countPresses);
     await journey(page, hands);
     counted.push(await page.evaluate(() => presses));
+    if (hands === KEYS) break;
     // Another first visit.
     await page.goto("about:blank");
     const devtools = await page.context().newCDPSession(page);

@@ -6,14 +6,18 @@ import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
 import { committed, onScreen, openAnew, PAGES, scriptNamed, turnBack } from "./slow_pages.ts";
 import { alertsOf } from "../../support/page_parts.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 declare const flotilla: FlotillaConsole;
+
+/** Pages of text, with a cluster of their own, and with a link's cluster. navigation_test.ts tries every order. */
+const SAMPLE = ["lab", "learn/forced-recovery/even", "run?n=7", "write", "setup"];
 
 browserTest(
   "going back from a page that is still loading changes nothing",
   "blank",
   async ({ page, url }) => {
-    const names = Object.keys(PAGES), downloads: string[] = [];
+    const names = IS_LONG_FORM ? Object.keys(PAGES) : SAMPLE, downloads: string[] = [];
     page.on("request", (request) => downloads.push(request.url()));
 
     for (const [at, to] of names.entries()) {

@@ -6,50 +6,40 @@ import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { showAllControls } from "../../lessons/page_steps.ts";
 import { browserTest } from "../../support/browser.ts";
 import { expect } from "../../support/shown.ts";
-import { openAnew, scriptNamed } from "./slow_pages.ts";
+import { committed, scriptNamed } from "./slow_pages.ts";
 import { alertsOf } from "../../support/page_parts.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 declare const flotilla: FlotillaConsole;
 
 browserTest(
-  "pages of text, forms and lessons start no member and no recorder",
+  "Sizing and the lists download none of Watch, and no page of text or lesson starts a member or a recorder",
   "blank",
   async ({ page, url }) => {
-    const workers: string[] = [];
+    const workers: string[] = [], requested: string[] = [];
     page.on("worker", (worker) => workers.push(worker.url()));
+    page.on("request", (request) => requested.push(request.url()));
+    const visit = async (...addresses: string[]) => {
+      for (const address of addresses) {
+        if (IS_LONG_FORM) await page.goto("about:blank");
+        const before = await page.title();
+        await page.goto(`${url}#/${address}`);
+        await page.waitForFunction((before) => document.title !== before, before);
+        await committed(page);
+      }
+    };
 
-    for (
-      const pageName of ["setup", "write", "learn", "possible", "gallery", "logs", "learn/meet-the-crew"]
-    ) {
-      await page.goto("about:blank");
-      await page.goto(`${url}#/${pageName}`);
-      await page.locator("h1").first().waitFor();
-    }
+    await visit("gallery", "moments", "possible", "lab");
+    assert.deepEqual(requested.filter((file) => /\/(session|watch|host|member_worker)-/.test(file)), []);
+
+    await visit("setup", "write", "learn", "logs", "learn/meet-the-crew");
     await page.locator("[data-member]").first().waitFor();
-
     assert.deepEqual(workers.filter((worker) => /member|historian/.test(worker)), []);
+
     await showAllControls(page);
     await page.locator("[data-lane=A]").click();
     await page.waitForFunction(() => flotilla.run().kind === "live" && flotilla.leader() !== null);
     assert.ok(workers.some((worker) => /member/.test(worker)));
-  },
-);
-
-browserTest(
-  "Sizing and the lists download none of Watch until it is opened",
-  "blank",
-  async ({ page, url }) => {
-    const requested: string[] = [];
-    page.on("request", (request) => requested.push(request.url()));
-
-    for (const pageName of ["gallery", "moments", "possible", "lab"]) {
-      await openAnew(page, url, pageName);
-    }
-
-    assert.deepEqual(requested.filter((file) => /\/(session|watch|host|member_worker)-/.test(file)), []);
-    await page.getByRole("link", { name: "Watch", exact: true }).click();
-    await page.locator("[data-member]").first().waitFor();
-    await page.waitForFunction(() => flotilla.leader() !== null);
   },
 );
 

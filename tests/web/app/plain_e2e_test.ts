@@ -7,12 +7,9 @@ import { gzipSync } from "node:zlib";
 import { printProcedure } from "#core/etcd/procedures/procedures.ts";
 import { readCourse } from "#lessons/course.ts";
 import { writeAddresses } from "#workers/command/site/site.js";
-import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { browserTest, buildSite } from "../../support/browser.ts";
 import { assertShown, expect } from "../../support/shown.ts";
 import { violationsOf } from "../../support/watch_steps.ts";
-
-declare const flotilla: FlotillaConsole;
 
 const SCRIPT_GZIP_BYTES_MAX = 60_000;
 
@@ -64,17 +61,35 @@ Deno.test("each page of the sitemap has its own title, and its links and images 
   }
 });
 
-browserTest("a control changes its figure and its caption", "blank", async ({ page, url }) => {
-  await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto(`${url}sizing/#link`);
-  const figure = page.locator("[data-figure=link]");
+browserTest(
+  "the guide's controls change their figures, and it prints the tested recovery commands",
+  "blank",
+  async ({ page, url }) => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.goto(`${url}sizing/#link`);
+    const figure = page.locator("[data-figure=link]");
 
-  await figure.getByRole("button", { name: "A–C" }).click();
+    await figure.getByRole("button", { name: "A–C" }).click();
 
-  await figure.getByText("Site C is running, but cannot serve writes.").waitFor();
-  await figure.locator(".group", { hasText: "Site C" }).getByText("writes stop").waitFor();
-  assert.deepEqual(await violationsOf(page, "body"), []);
-});
+    await figure.getByText("Site C is running, but cannot serve writes.").waitFor();
+    await figure.locator(".group", { hasText: "Site C" }).getByText("writes stop").waitFor();
+    assert.deepEqual(await violationsOf(page, "body"), []);
+
+    const steps = page.locator("details", { hasText: "restore from the newest surviving disk" });
+    const evidence = page.locator(".evidence", { hasText: "lesson:guide/recover" });
+
+    await steps.locator("summary").click();
+    await evidence.getByText("Checked against etcd 3.5.30").click();
+
+    await assertShown(
+      () => steps.locator("pre").allInnerTexts(),
+      printProcedure("restore", "en").steps.map(({ command }) => command),
+    );
+    await expect(evidence.locator("pre")).toHaveText(/flotilla run lesson:guide\/recover --etcd etcd$/, {
+      useInnerText: true,
+    });
+  },
+);
 
 browserTest("a lesson's page folds its answers, and leads to the lesson", "blank", async ({ page, url }) => {
   await page.goto(`${url}lessons/two-sites/`);
@@ -111,24 +126,3 @@ browserTest("the guide has the site's menu, theme switch and search", "blank", a
   await page.waitForURL(`${url}?lang=zh#/lab`);
   await page.locator("html[data-theme=dark] [data-sheet]").waitFor();
 });
-
-browserTest(
-  "the guide prints the tested recovery commands, and the command that replays them",
-  "blank",
-  async ({ page, url }) => {
-    await page.goto(new URL("sizing/#recover", url).href);
-    const steps = page.locator("details", { hasText: "restore from the newest surviving disk" });
-    const evidence = page.locator(".evidence", { hasText: "lesson:guide/recover" });
-
-    await steps.locator("summary").click();
-    await evidence.getByText("Checked against etcd 3.5.30").click();
-
-    await assertShown(
-      () => steps.locator("pre").allInnerTexts(),
-      printProcedure("restore", "en").steps.map(({ command }) => command),
-    );
-    await expect(evidence.locator("pre")).toHaveText(/flotilla run lesson:guide\/recover --etcd etcd$/, {
-      useInnerText: true,
-    });
-  },
-);

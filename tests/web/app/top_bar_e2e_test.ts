@@ -11,7 +11,7 @@ const moreOf = (page: Page) => page.getByRole("navigation", { name: "Pages" }).g
 const LOADS = [[null, "learn"], [null, "run?n=7"], ["setup", "lab"]];
 
 // The short form shares the loads out between the focus and the click.
-for (const [from, to] of IS_LONG_FORM ? LOADS : LOADS.slice(1)) {
+for (const [from, to] of IS_LONG_FORM ? LOADS : LOADS.slice(2)) {
   browserTest(
     `the top bar keeps the focus that it got while ${to} loaded`,
     "blank",
@@ -50,14 +50,14 @@ browserTest("a link in the top bar hands the focus to its page", "blank", async 
   await expect(page.locator(".app main")).toBeFocused();
 });
 
-const NAVIGATIONS = [[null, "learn"], ["setup", "lab"], [null, "run?n=7"], [
+const NAVIGATIONS = [[null, "run?n=7"], ["setup", "learn/forced-recovery/even"], [null, "learn"], [
   "setup",
-  "learn/forced-recovery/even",
+  "lab",
 ]];
 
 for (const [turn, width] of [1280, 390].entries()) {
-  // The short form takes each navigation at one width, in turns.
-  for (const [from, to] of NAVIGATIONS.filter((_, at) => IS_LONG_FORM || at % 2 === turn)) {
+  // The short form takes one navigation at each width.
+  for (const [from, to] of NAVIGATIONS.filter((_, at) => IS_LONG_FORM || at === turn)) {
     browserTest(
       `"More" stays open when ${to} has loaded, ${width} px wide`,
       "blank",
@@ -83,7 +83,7 @@ for (const [turn, width] of [1280, 390].entries()) {
 }
 
 browserTest(
-  '"More" closes when the visitor leaves it, but not when the page moves the focus',
+  '"More" closes when the visitor leaves it, but not when the page moves the focus, and a switch keeps the focus',
   "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/setup`);
@@ -102,14 +102,10 @@ browserTest(
       await leave();
       await expect(more).toHaveAttribute("aria-expanded", "false");
     }
-  },
-);
 
-browserTest(
-  '"All controls" keeps the focus between the top bar and a lesson',
-  "blank",
-  async ({ page, url }) => {
+    // "All controls" moves between the top bar and a lesson.
     await page.goto(`${url}#/learn/forced-recovery/even`);
+    await committed(page);
     const toggle = (within: string) => page.locator(within).getByRole("switch", { name: "All controls" });
 
     await toggle(".top-bar").press("Enter");

@@ -13,23 +13,23 @@ declare const flotilla: FlotillaConsole;
 
 const textOf = async (page: Page) => (await page.locator("main").textContent())!.replace(/[«»]/g, "");
 
-for (const mergesFirst of [false, true]) {
-  const translator = mergesFirst ? "merges and replaces" : "replaces";
-  browserTest(
-    `Sizing says the same with a translator that ${translator} its text`,
-    "blank",
-    async ({ page, url }) => {
-      // A wider page plays an outage beside the table, whose text changes by itself.
-      await page.setViewportSize({ width: 1100, height: 800 });
-      await page.goto(`${url}#/lab`);
-      const field = page.getByLabel(/Members per (site|zone)/);
-      const expected = new Map<string, string>();
-      for (const placement of ["1+1", "3+1L", "2+2+1"]) {
-        await field.fill(placement);
-        expected.set(placement, await textOf(page));
-      }
-      assert.equal(new Set(expected.values()).size, 3);
+browserTest(
+  "Sizing says the same with a translator that replaces or merges its text",
+  "blank",
+  async (test) => {
+    const { page, url } = test;
+    // A wider page plays an outage beside the table, whose text changes by itself.
+    await page.setViewportSize({ width: 1100, height: 800 });
+    await page.goto(`${url}#/lab`);
+    const field = page.getByLabel(/Members per (site|zone)/);
+    const expected = new Map<string, string>();
+    for (const placement of ["1+1", "3+1L", "2+2+1"]) {
+      await field.fill(placement);
+      expected.set(placement, await textOf(page));
+    }
+    assert.equal(new Set(expected.values()).size, 3);
 
+    for (const mergesFirst of [true, false]) {
       for (const [placement, text] of expected) {
         await translate(page, mergesFirst);
         await field.fill(placement);
@@ -38,12 +38,12 @@ for (const mergesFirst of [false, true]) {
         await expect(page.locator("main font").nth(5), "text that did not change stays translated")
           .toBeAttached();
       }
-    },
-  );
-}
+    }
+  },
+);
 
 browserTest(
-  "a translated playground stops calling a crashed member the leader",
+  "a translated playground stops calling a crashed member the leader, and its links take forced colours",
   "blank",
   async ({ page, url }) => {
     await openRun(page, url);
@@ -55,21 +55,18 @@ browserTest(
     await page.evaluate((name) => flotilla.crash(name), leader);
 
     await assertShown(saysLeads, false);
+
+    await page.emulateMedia({ forcedColors: "active", colorScheme: "dark" });
+
+    const strokes = await page.locator("svg .link").evaluateAll((links) =>
+      links.map((link) => getComputedStyle(link).stroke)
+    );
+    await page.emulateMedia({ forcedColors: null, colorScheme: null });
+
+    assert(strokes.length >= 3);
+    for (const stroke of strokes) assert(Math.max(...stroke.match(/\d+/g)!.map(Number)) >= 128, stroke);
   },
 );
-
-browserTest("links take a system colour when colours are forced", "blank", async ({ page, url }) => {
-  await openRun(page, url);
-  await page.emulateMedia({ forcedColors: "active", colorScheme: "dark" });
-
-  const strokes = await page.locator("svg .link").evaluateAll((links) =>
-    links.map((link) => getComputedStyle(link).stroke)
-  );
-  await page.emulateMedia({ forcedColors: null, colorScheme: null });
-
-  assert(strokes.length >= 3);
-  for (const stroke of strokes) assert(Math.max(...stroke.match(/\d+/g)!.map(Number)) >= 128, stroke);
-});
 
 browserTest("no page requests animation frames while nothing moves", "site", async ({ page }) => {
   await openPlayground(page);

@@ -4,23 +4,29 @@
 import { browserTest } from "../../support/browser.ts";
 import { assertShown } from "../../support/shown.ts";
 import { makeLeader } from "../../support/watch_steps.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 /** Two phones in landscape, and two laptops. */
 const SIZES = [[844, 340], [932, 390], [1280, 590], [1366, 650]];
 
-for (const leader of ["infra1", "infra2", "infra3"]) {
+const NAMES = ["infra1", "infra2", "infra3"];
+
+// The intro has one crash. The short form shows each leader before it, and then crashes one at the bottom.
+for (const leaders of IS_LONG_FORM ? NAMES.map((name) => [name]) : [NAMES]) {
   browserTest(
-    `nothing in a low intro is cut off or covered when ${leader} leads`,
+    `nothing in a low intro is cut off or covered when ${leaders} leads`,
     "site",
     async ({ page }) => {
       // Any key stops the countdown. The line after the crash stands in its place, and is longer.
       await page.keyboard.press("Shift");
-      await makeLeader(page, leader);
-      await page.locator(".hero p", { hasText: leader }).waitFor();
-      await assertFits(page);
+      for (const leader of leaders) {
+        await makeLeader(page, leader);
+        await page.locator(".hero p", { hasText: leader }).waitFor();
+        await assertFits(page);
+      }
 
       await page.getByRole("button", { name: "Crash the leader" }).click();
-      await page.getByRole("button", { name: `Bring ${leader} back` }).waitFor();
+      await page.getByRole("button", { name: `Bring ${leaders.at(-1)} back` }).waitFor();
       await assertFits(page);
     },
   );

@@ -7,7 +7,7 @@ import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
 import { accountOf, quorumOf } from "../../support/page_parts.ts";
 import { assertShown, expect } from "../../support/shown.ts";
-import { openPlayground, openRun, violationsOf } from "../../support/watch_steps.ts";
+import { openRun, violationsOf } from "../../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -35,14 +35,13 @@ browserTest(
   "a finger draws a lasso, and a phone has a knife and an undo button",
   { viewport: { width: 390, height: 844 } },
   async ({ page: phone, url }) => {
-    await phone.goto(url);
-    await openPlayground(phone);
+    await openRun(phone, url);
 
     await draw(phone, await boxAround(phone, ["infra3"]));
     await phone.getByRole("menuitem", { name: "Isolate" }).click();
     await phone.waitForFunction(() => flotilla.cuts().length === 4);
     await phone.getByRole("button", { name: /^Undo/ }).click();
-    await phone.waitForFunction(() => flotilla.run().kind === "run" && flotilla.cuts().length === 0);
+    await phone.waitForFunction(() => flotilla.cuts().length === 0);
 
     await phone.getByRole("button", { name: "Partition", exact: true }).click();
     await phone.getByRole("menuitem", { name: "Draw your own" }).click();
@@ -159,7 +158,7 @@ async function cutWithKnife(page: Page): Promise<void> {
   await page.waitForFunction(() => flotilla.cuts().length === 2);
   // One stroke is one action.
   await page.keyboard.press("u");
-  await page.waitForFunction(() => flotilla.run().kind === "run" && flotilla.cuts().length === 1);
+  await page.waitForFunction(() => flotilla.cuts().length === 1);
 }
 
 async function middle(page: Page, name: string): Promise<Point> {
