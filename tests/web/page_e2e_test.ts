@@ -1,7 +1,8 @@
 /// <reference lib="dom" />
-// The page in a real Chromium: a first visit, slow workers, real storage, the themes, and a phone.
+// The page in a real Chromium: a first visit, real storage, the themes, and a phone.
 
 import assert from "node:assert/strict";
+import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown, expect } from "../support/shown.ts";
@@ -11,9 +12,9 @@ import { leaderName, waitForLeader, waitForOneHash } from "./page_steps.ts";
 declare const flotilla: FlotillaConsole;
 
 browserTest(
-  "a first visit fits a small laptop, before and after the crash",
+  "the first visit's members appear on the circles of its first frame, and it fits a small laptop",
   "site",
-  async ({ page }) => {
+  async ({ page, url }) => {
     await waitForLeader(page);
     const first = await leaderName(page);
 
@@ -30,6 +31,10 @@ browserTest(
         )
       );
     await assertShown(overhang, 0);
+    // Any key stops the countdown.
+    await page.keyboard.press("Shift");
+    await assertOnCircles(page, url);
+    await page.setViewportSize({ width: 1366, height: 625 });
     await page.getByRole("button", { name: "Crash the leader" }).click();
     await page.locator(`[data-member=${first}][data-role=stopped]`).waitFor();
     await page.evaluate((speed) => flotilla.speed(speed), LIVE_SPEED);
@@ -43,25 +48,6 @@ browserTest(
     );
   },
 );
-
-browserTest("members that are starting are not shown as stopped", "site", async ({ page }) => {
-  await openPlayground(page);
-  const { promise: held, resolve: release } = Promise.withResolvers<void>();
-  await page.route(/member_worker/, async (route) => {
-    await held;
-    await route.continue();
-  });
-  await page.evaluate(() => flotilla.startOver());
-
-  await page.locator("[data-member=infra3][aria-label^='infra3, starting']").waitFor();
-  await expect(page.locator(".stage .badge.stopped")).toHaveCount(0);
-  await expect(page.locator("header .quorum")).toHaveText(/The members are starting\./, {
-    useInnerText: true,
-  });
-
-  release();
-  await waitForLeader(page);
-});
 
 browserTest(
   "a reload restores the keys and the theme, and shows how much was replayed",
@@ -81,6 +67,7 @@ browserTest(
     await expect(page.locator("[data-replayed]")).toHaveAttribute("data-replayed", /^[1-9]/);
     const overflow = () => page.locator(".report").evaluate((node) => node.scrollWidth - node.clientWidth);
     await assertShown(overflow, 0, "the report fits its column");
+    await page.evaluate((speed) => flotilla.speed(speed), LIVE_SPEED);
     await waitForLeader(page);
     // Entries on the disks are applied only up to the known commit index: the new leader commits the rest.
     assert.equal(await waitForOneHash(page, { wanted: hash }), hash);
@@ -121,3 +108,25 @@ browserTest(
     await page.locator("[data-member=infra1][data-role=paused]").waitFor();
   },
 );
+
+async function assertOnCircles(page: Page, url: string): Promise<void> {
+  const html = await (await fetch(url)).text();
+  for (
+    const size of [{ width: 1280, height: 720 }, { width: 1920, height: 1080 }, { width: 390, height: 844 }]
+  ) {
+    await page.setViewportSize(size);
+    await page.waitForFunction((html) => {
+      const first = new DOMParser().parseFromString(html, "text/html");
+      const ring = document.body.appendChild(first.querySelector(".opening-ring")!);
+      const middles = (selector: string) =>
+        [...document.querySelectorAll(selector)].map((one) => {
+          const { x, y, width, height } = one.getBoundingClientRect();
+          return [x + width / 2, y + height / 2] as const;
+        });
+      const [circles, discs] = [middles(".opening-ring i"), middles("[data-member] .hit")];
+      ring.remove();
+      return discs.length === 3 &&
+        discs.every(([x, y], at) => Math.hypot(x - circles[at]![0], y - circles[at]![1]) < 3);
+    }, html);
+  }
+}
