@@ -15,7 +15,7 @@ for (
   })
 ) {
   browserTest(
-    `with each of ${program}'s members stopped in turn, the reloaded view writes`,
+    `with a member of ${program} stopped, the reloaded view writes`,
     "blank",
     ({ page, url, complaints }) =>
       withBench(async (bench) => {
@@ -26,7 +26,9 @@ for (
         bench.keep({ kill: () => control.close() });
         await page.goto(control.url);
 
-        for (const [at, name] of fleet.names.entries()) {
+        // The short form stops only the member that was named.
+        for (const [at, name] of fleet.names.slice(0, IS_LONG_FORM ? 3 : 1).entries()) {
+          if (at > 0) await fleet.launch(at - 1);
           await untilWhole(page, 3);
           await fleet.kill(at);
           // As in another browser, which has only the command to tell it of the other members.
@@ -36,12 +38,9 @@ for (
           await page.locator(`[data-member][data-role=leader]:not([data-member=${name}])`).waitFor();
           await page.getByText("2 responding, with none to spare").waitFor();
           await putKey(page, `key${at}`);
-          await fleet.launch(at);
         }
 
-        await untilWhole(page, 3);
-        await page.setViewportSize({ width: 1280, height: 800 });
-        await Promise.all([fleet.kill(0), fleet.kill(1)]);
+        await fleet.kill(1);
         await page.waitForFunction(() => {
           const words = document.querySelector("header .words"), lost = words.querySelector("b");
           const isShown = lost.getBoundingClientRect().top < words.getBoundingClientRect().bottom - 1;

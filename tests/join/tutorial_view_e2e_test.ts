@@ -12,6 +12,7 @@ import { accountOf } from "../support/page_parts.ts";
 import { type Bench, withBench } from "../support/tools.ts";
 import { CLUSTER, memberPath, tutorialCommand } from "../tcp/start/tutorial_commands.ts";
 import { keysAt, put } from "./terminal.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 
 const PORTS = { infra1: 2379, infra2: 22379, infra3: 32379 };
 const PHONE_IN_LANDSCAPE = { width: 844, height: 390 };
@@ -65,7 +66,8 @@ const STARTS: Record<string, (bench: Bench) => Promise<Started>> = {
   },
 };
 
-for (const [how, start] of Object.entries(STARTS)) {
+// live_view_e2e_test.ts has members that were started by hand.
+for (const [how, start] of Object.entries(STARTS).slice(IS_LONG_FORM ? 0 : 1)) {
   browserTest(
     `the tutorial's cluster, started ${how}, shows a put on three logs, a failover and the healing`,
     "blank",
@@ -96,6 +98,9 @@ for (const [how, start] of Object.entries(STARTS)) {
         const successor = page.locator(`[data-member][data-role=leader]:not([data-member=${name}])`);
         const port = PORTS[(await successor.getAttribute("data-member"))!];
         await eventually("a write", async () => await put(port, "/new") || null);
+        await page.locator(".wall").first().waitFor({ state: "attached" });
+        await page.getByText("3 responding, 1 out of touch with the leader.").waitFor({ state: "attached" });
+        assert.equal(await page.locator("[data-duty=cutOff]").count(), 0, "no advice about firewalls");
         const line = await account.getByText(/was elected in term/).last().innerText();
         const [, term, seconds] = /term (\d+)(?:, after about ([\d.]+) s)?/.exec(line)!;
         const loggedMs = timeOf(log(), `became leader at term ${term}`) - timeOf(log(), "Injected fault");
@@ -107,6 +112,7 @@ for (const [how, start] of Object.entries(STARTS)) {
 
         await page.getByRole("button", { name: /^Heal/ }).click();
         await account.getByText("You healed the network.").waitFor();
+        assert.match(await account.innerText(), new RegExp(`You cut off ${name}[^]*You healed`));
         assert.deepEqual(await keysAt(PORTS[name]), ["/foo", "/new"]);
         await inEveryLog("/new");
         await page.goto("about:blank");

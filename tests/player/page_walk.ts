@@ -18,6 +18,8 @@ type WithReader = (read: (reader: Page) => Promise<void>) => Promise<void>;
 interface Walker {
   /** Each action is first made and undone once. */
   readonly undoesEachAction?: boolean;
+  /** Only these moves, instead of all. */
+  readonly moves?: readonly string[];
   readonly withReader: WithReader;
   /** Keeps each worker busy in turn. */
   delayWorkers(busyMs: number): Promise<void>;
@@ -215,7 +217,7 @@ async function tryAndUndo(page: Page, act: () => Promise<unknown>): Promise<void
 }
 
 export async function walkPage(page: Page, seed: number, walker: Walker): Promise<void> {
-  const prng = new Prng(seed), names = Object.keys(MOVES);
+  const prng = new Prng(seed), names = walker.moves ?? Object.keys(MOVES);
   await page.getByRole("button", { name: "Skip the intro" }).click();
   await begin(page);
 
@@ -235,7 +237,8 @@ export async function walkPage(page: Page, seed: number, walker: Walker): Promis
   // Every move once, in a random order.
   const moves = names.map((name) => ({ name, place: prng.nextUint32() })).sort((a, b) => a.place - b.place)
     .map(({ name }) => name);
-  for (const [at, name] of [...moves, "chapter", "shareThePast", "share"].entries()) {
+  const lastMoves = walker.moves ? ["share"] : ["chapter", "shareThePast", "share"];
+  for (const [at, name] of [...moves, ...lastMoves].entries()) {
     await move(name).catch((cause) => {
       throw new Error(`${name}, after ${moves.slice(0, at).join(", ")}`, { cause });
     });

@@ -26,8 +26,8 @@ browserTest(
   "the sheet prints on one A4 and one Letter page, in both languages",
   "blank",
   async ({ page, url }) => {
-    for (const [lang, own] of [["en", STRETCHED], ["zh", "#/lab"]]) {
-      const others = IS_LONG_FORM ? [STRETCHED, LONGEST, "#/lab"] : [own];
+    for (const lang of ["en", "zh"]) {
+      const others = IS_LONG_FORM ? [STRETCHED, LONGEST, "#/lab"] : [];
       for (const address of [`${LONGEST}&workload=patroni&retention=3d`, ...others]) {
         await open(page, `${url}?lang=${lang}${address}`, { folds: ["fit"] });
         for (const format of ["A4", "Letter"]) {

@@ -5,6 +5,7 @@ import { readCourse } from "#lessons/course.ts";
 import { browserTest } from "../../support/browser.ts";
 import { assertShown } from "../../support/shown.ts";
 import { completeLesson, SCREENS, waitOutDoubleTap } from "../playthrough/reader.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 const lesson = readCourse(["04-tolerance"]).lessons[0]!;
 
@@ -25,7 +26,8 @@ const ROUTE = {
   },
 };
 
-for (const [language, words] of Object.entries(ROUTE)) {
+// every_lesson_e2e_test.ts plays the lesson in English.
+for (const [language, words] of Object.entries(ROUTE).slice(IS_LONG_FORM ? 0 : 1)) {
   browserTest(
     `on a phone, the figures agree from the front page to Sizing: ${language}`,
     { ...SCREENS.phone, reducedMotion: "reduce" },

@@ -11,6 +11,7 @@ import { reloadWhenStored } from "../../support/reload.ts";
 import { violationsOf } from "../../support/watch_steps.ts";
 import { SCREENS } from "../playthrough/reader.ts";
 import { TRIES } from "./your_turn_tries.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 const READERS = [
   {
@@ -25,7 +26,7 @@ const READERS = [
 
 for (const { how, language, text, screen, press } of READERS) {
   browserTest(
-    `the three briefs are solved ${how}: ${language}`,
+    `the briefs are solved ${how}: ${language}`,
     { ...screen, reducedMotion: "reduce" },
     async ({ page, url }) => {
       const button = (name: string | RegExp) => page.getByRole("button", { name });
@@ -47,6 +48,8 @@ for (const { how, language, text, screen, press } of READERS) {
         }
         await (right === null ? press(button(text.cannot)) : tryWith(right));
         await page.getByRole("link", { name: text.brief(at + 1, true) }).waitFor();
+        // The other briefs have the same controls.
+        if (!IS_LONG_FORM && press === pressByKeys) return;
         if (at < 2) await press(page.getByRole("link", { name: text.next }));
       }
 

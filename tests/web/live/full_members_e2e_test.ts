@@ -28,11 +28,13 @@ browserTest(
     }
     await page.goto(url);
     await openPlayground(page);
-    await page.evaluate(() => flotilla.speed(1));
+    // Two are the fewest that hold too much for a branch.
+    await page.evaluate(() => flotilla.startOver({ size: 2 }).then(() => flotilla.speed(1)));
+    await page.waitForFunction(() => flotilla.members().length === 2 && flotilla.leader() !== null);
 
     assert.match(await fill(page), /database space exceeded/);
     await alertWith(page, en.keys.noSpace).waitFor();
-    await expect(page.locator("[data-member]:not([data-role=stopped])")).toHaveCount(3);
+    await expect(page.locator("[data-member]:not([data-role=stopped])")).toHaveCount(2);
     await page.getByRole("button", { name: en.error.dismiss }).click();
 
     // The history can be viewed, but there is too much data to start a simulated run from it.
