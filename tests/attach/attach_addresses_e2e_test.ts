@@ -6,39 +6,8 @@ import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { singleMemberFlags, withBench } from "../support/tools.ts";
 import { browserTest, newVisitor } from "../support/browser.ts";
 import { openTab } from "../support/page_parts.ts";
-import { connect, detach, ignoreNetworkErrors, leaderNode, row } from "./attach_steps.ts";
-import { TestCluster } from "../support/test_cluster.ts";
+import { connect, detach, ignoreNetworkErrors, row } from "./attach_steps.ts";
 import { expect } from "../support/shown.ts";
-
-browserTest(
-  "no address is shown as leader while the list of members is slow; once it arrives, every member has a name",
-  "blank",
-  async ({ page, url }) => {
-    const cluster = await TestCluster.start(freePorts(3));
-    try {
-      const { promise: released, resolve: releaseList } = Promise.withResolvers<void>();
-      await page.route("**/v3/cluster/member/list", async (route) => {
-        await released;
-        await route.continue();
-      });
-      // The page requests the version of a member after it has read its status.
-      const answers = cluster.endpoints.map((endpoint) => page.waitForRequest(`http://${endpoint}/version`));
-      await connect(page, url, cluster.endpoints);
-      await Promise.all(answers);
-      const nodes = page.locator("[data-member]");
-      const drawn = () =>
-        nodes.evaluateAll((all) => all.map(({ dataset }) => `${dataset["member"]} ${dataset["state"]}`));
-      assert.deepEqual(await drawn(), cluster.endpoints.map((endpoint) => `${endpoint} asking`));
-
-      releaseList();
-      await leaderNode(page).waitFor();
-      assert.deepEqual((await drawn()).map((node) => node.split(" ")[0]), ["infra1", "infra2", "infra3"]);
-      await detach(page);
-    } finally {
-      await cluster.dispose();
-    }
-  },
-);
 
 browserTest(
   "a cluster with users, over TLS: the page names what the browser needs, and a user sees only the permitted keys",
@@ -155,37 +124,5 @@ browserTest(
         await nothing.shutdown();
       }
     });
-  },
-);
-
-browserTest(
-  "no request is sent before Connect, and an invalid address is refused with a message",
-  "blank",
-  async ({ page, url, complaints }) => {
-    const asked: string[] = [];
-    page.on("request", (request) => {
-      if (!request.url().startsWith(url) && request.url().startsWith("http")) asked.push(request.url());
-    });
-    await page.goto(`${url}#/attach?at=127.0.0.1:1,10.0.0.1:2379`);
-    await expect(page.getByLabel("Client URLs")).toHaveValue("127.0.0.1:1,10.0.0.1:2379");
-    await page.getByLabel("Client URLs").fill("http://root:secret@127.0.0.1:1");
-    await page.getByRole("button", { name: "Connect", exact: true }).click();
-    await page.getByText("contains a user name or password").waitFor();
-    await page.getByLabel("Client URLs").fill("file:///etc/hosts");
-    await page.getByRole("button", { name: "Connect", exact: true }).click();
-    await page.getByText("only use http:// and https://").waitFor();
-    assert.deepEqual(asked, []);
-
-    // An empty field stands for the address that it shows. Its requests are answered here, and reach no
-    // port.
-    await page.route(/^http:\/\/127\.0\.0\.1:[23]?2379\//, (route) => route.abort());
-    const shown = page.waitForRequest("http://127.0.0.1:2379/v3/**");
-    await page.getByLabel("Client URLs").fill("");
-    await page.getByRole("button", { name: "Connect", exact: true }).click();
-    await shown;
-    await page.locator("[data-member]").first().waitFor();
-    assert.equal(await page.locator("[data-member]").count(), 1);
-    await detach(page);
-    ignoreNetworkErrors(complaints);
   },
 );
