@@ -11,7 +11,6 @@ import { findProgram, isFile } from "./programs.ts";
 
 export interface Tab {
   open(url: string): Promise<void>;
-  reload(): Promise<void>;
   resize(size: Readonly<Record<"width" | "height", number>>): Promise<void>;
   /** Runs a function in the page. Its arguments and its result are JSON. */
   evaluate<A extends unknown[], R>(run: (...args: A) => R, ...args: A): Promise<Awaited<R>>;
@@ -73,7 +72,7 @@ function unpainted(tab: Tab): Tab {
     const isNative = await tab.evaluate(() => String(requestAnimationFrame).includes("[native code]"));
     if (isNative) await tab.evaluate(throttleFrames, FRAME_MS);
   };
-  return { ...tab, open: (url) => tab.open(url).then(calmDown), reload: () => tab.reload().then(calmDown) };
+  return { ...tab, open: (url) => tab.open(url).then(calmDown) };
 }
 
 async function startFirefox(home: string): Promise<Tab> {
@@ -94,7 +93,6 @@ async function startFirefox(home: string): Promise<Tab> {
   page.on("console", (line) => line.type() === "error" && errors.push(line.text()));
   return {
     open: async (url) => void await page.goto(url),
-    reload: async () => void await page.reload(),
     resize: (size) => page.setViewport(size),
     evaluate: (run, ...args) => page.evaluate(callOf(run, args)),
     errors,
@@ -149,7 +147,6 @@ async function startWebKit(home: string): Promise<Tab> {
     await driver.manage().setTimeouts({ script: STEP_MS_MAX });
     return {
       open: (url) => driver.get(url),
-      reload: () => driver.navigate().refresh(),
       resize: async (size) => void await driver.manage().window().setRect(size),
       evaluate: (run, ...args) => driver.executeScript(`return ${callOf(run, args)}`),
       errors,

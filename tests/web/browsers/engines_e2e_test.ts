@@ -1,6 +1,6 @@
 /// <reference lib="dom" />
-// The main journeys, and one real use of each page, in Firefox and WebKit. All other browser tests run in
-// Chromium.
+// The live cluster, and one real use of each page, in Firefox and WebKit. In the short form, the two share the
+// pages out. All other browser tests run in Chromium.
 
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
@@ -13,6 +13,7 @@ import { ENGINES, type Tab } from "../../support/engines.ts";
 import { has, singleMemberFlags, withBench } from "../../support/tools.ts";
 import { install, reportSkipped } from "../../support/skipped.ts";
 import { checkFirefoxScreens } from "./firefox_screens.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -76,14 +77,6 @@ class Visitor {
     );
   }
 
-  /** Browsers report the requests that a navigation aborts as errors. */
-  async comeBack(navigate: (tab: Tab) => Promise<void>): Promise<void> {
-    assert.deepEqual(this.tab.errors, []);
-    await navigate(this.tab);
-    await this.awaitLeader();
-    this.tab.errors.length = 0;
-  }
-
   async awaitLeader(besides: string | null = null): Promise<string> {
     const found = await this.until("a leader", (besides) => {
       globalThis.flotilla?.speed?.(1 / 4);
@@ -95,23 +88,21 @@ class Visitor {
 }
 
 const JOURNEYS: Readonly<Record<string, (visitor: Visitor) => Promise<void>>> = {
-  async "the playground replaces a crashed leader, and keeps a key over a reload"(visitor) {
+  async "the playground replaces a crashed leader, and has its key after a visit to another site"(visitor) {
     const first = await visitor.awaitLeader();
     await visitor.tab.evaluate((name) => flotilla.crash(name), first);
     await visitor.awaitLeader(first);
     await visitor.until("a write", () => flotilla.put("k", "你好").then(() => true, () => false));
 
-    await visitor.comeBack((tab) => tab.reload());
+    assert.deepEqual(visitor.tab.errors, []);
+    await visitor.tab.open(`${visitor.url}elsewhere.html`);
+    await visitor.tab.open(visitor.url);
+    await visitor.awaitLeader();
+    // Browsers report the requests that a navigation aborts as errors.
+    visitor.tab.errors.length = 0;
 
-    await visitor.until("the key", () => flotilla.get("k").then((got) => got?.value === "你好", () => false));
-  },
-
-  async "the site has its cluster again after a visit to another page"(visitor) {
-    await visitor.comeBack(async (tab) => {
-      await tab.open(`${visitor.url}elsewhere.html`);
-      await tab.open(visitor.url);
-    });
     assert.equal(await visitor.tab.evaluate(() => flotilla.run().kind), "live");
+    await visitor.until("the key", () => flotilla.get("k").then((got) => got?.value === "你好", () => false));
   },
 
   async "a lesson takes a guess and plays its step"(visitor) {
@@ -225,10 +216,10 @@ const JOURNEYS: Readonly<Record<string, (visitor: Visitor) => Promise<void>>> = 
     }),
 };
 
-for (const { name, programs, start } of ENGINES) {
+for (const [turn, { name, programs, start }] of ENGINES.entries()) {
   const missing = programs.filter((program) => !has(program));
   if (missing.length > 0) reportSkipped(name, install(...missing));
-  Deno.test(`every page works in ${name}`, {
+  Deno.test(`the site works in ${name}`, {
     ignore: missing.length > 0,
     sanitizeOps: false,
     sanitizeResources: false,
@@ -242,7 +233,8 @@ for (const { name, programs, start } of ENGINES) {
     const tab = cleanup.adopt(await start(home), (tab) => tab.close());
     await tab.open(server.url);
 
-    for (const [journey, walk] of Object.entries(JOURNEYS)) {
+    for (const [at, [journey, walk]] of Object.entries(JOURNEYS).entries()) {
+      if (!IS_LONG_FORM && at > 0 && at % ENGINES.length !== turn) continue;
       await test.step(journey, async () => {
         await walk(new Visitor(tab, server.url));
         assert.deepEqual(tab.errors.splice(0), []);

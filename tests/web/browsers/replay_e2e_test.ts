@@ -4,10 +4,11 @@ import assert from "node:assert/strict";
 import { runHunt } from "#core/cluster/verification/hunt.ts";
 import { browserTest } from "../../support/browser.ts";
 import type { Harness } from "../../support/harness/main.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 declare const harness: Harness;
 
-const SEEDS = [7, 21, 54, 143, 204];
+const SEEDS = IS_LONG_FORM ? [7, 21, 54, 143, 204] : [7, 143];
 
 browserTest("random seeds give the same trace in Chromium as in Deno", "harness", async ({ page }) => {
   const here = SEEDS.map((seed) => runHunt(seed).traceHash);
