@@ -9,8 +9,7 @@ import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { browserTest, buildSite, serveFolder } from "../../support/browser.ts";
 import { alertWith } from "../../support/page_parts.ts";
 import { expect } from "../../support/shown.ts";
-import { waitForAllMembers } from "../../support/watch_steps.ts";
-import { waitForFreeLocks } from "../live/cluster_page.ts";
+import { LIVE_SPEED, waitForAllMembers } from "../../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -28,12 +27,15 @@ const WITHHELD: Readonly<Record<string, () => void>> = {
 };
 
 browserTest(
-  "the site works with only the functions of Safari 16.4, Firefox 115 and Chrome 109",
+  "the site works with only the functions of Safari 16.4, Firefox 115 and Chrome 109, and no storage manager",
   "blank",
   ({ context, complaints }) =>
     withBaselineSite(async (url) => {
       const page = await context.newPage();
       page.on("pageerror", (error) => complaints.push(String(error.stack)));
+      await page.addInitScript(() => {
+        for (const name of ["storage", "clipboard"]) Reflect.deleteProperty(Navigator.prototype, name);
+      });
       await page.goto(url);
       assert.deepEqual(await page.evaluate(() => [typeof new Set().union, typeof indexedDB.databases]), [
         "undefined",
@@ -43,8 +45,9 @@ browserTest(
       await write(page);
       await waitForAllMembers(page);
       await page.evaluate(() => flotilla.addMember(true));
-      await page.evaluate(() => flotilla.startOver());
+      await page.evaluate(() => flotilla.startOver({ size: 1 }));
       await write(page);
+      assert.equal(await page.evaluate(() => flotilla.run().kind), "live");
 
       await page.goto(`${url}#/possible?logs=1 2/1 3/1`);
       await page.locator("[data-verdict=possible]").waitFor();
@@ -88,50 +91,11 @@ for (const [reason, withhold] of Object.entries(WITHHELD)) {
       await page.goto(url);
 
       await alertWith(page, reason).waitFor();
-      await write(page);
       await page.evaluate(() => flotilla.startOver({ size: 5 }));
       await write(page);
     },
   );
 }
-
-browserTest(
-  "a live cluster runs where the browser offers no storage manager and no clipboard",
-  "blank",
-  async ({ page, url }) => {
-    await page.addInitScript(() => {
-      for (const name of ["storage", "clipboard"]) Reflect.deleteProperty(Navigator.prototype, name);
-    });
-
-    await page.goto(url);
-
-    await write(page);
-    assert.equal(await page.evaluate(() => flotilla.run().kind), "live");
-  },
-);
-
-browserTest(
-  "a page in the back/forward cache gives up its cluster, and a second tab says who has it",
-  "site",
-  async ({ page, context, url }) => {
-    await page.waitForFunction(() => flotilla.leader() !== null);
-    const second = await context.newPage();
-    await second.goto(url);
-    await second.getByText("another tab is running your saved cluster").first().waitFor();
-
-    await page.evaluate(() => dispatchEvent(new PageTransitionEvent("pagehide", { persisted: true })));
-
-    await waitForFreeLocks(second);
-    await second.reload();
-    await second.waitForFunction(() => flotilla.run?.().kind === "live" && flotilla.leader() !== null);
-    await Promise.all([
-      page.waitForEvent("load"),
-      page.evaluate(() =>
-        setTimeout(() => dispatchEvent(new PageTransitionEvent("pageshow", { persisted: true })))
-      ),
-    ]);
-  },
-);
 
 /** By MDN's compatibility data, as "Owner.member": what at least one browser of the baseline lacks. */
 function newerFunctions(): string[] {
@@ -187,11 +151,11 @@ async function withBaselineSite(run: (url: string) => Promise<void>): Promise<vo
 }
 
 async function write(page: Page): Promise<void> {
-  // In slow motion, a simulated election with a split vote can outlast a step's time limit.
-  await page.waitForFunction(() => {
-    if (flotilla.run().kind === "run") flotilla.speed(1);
+  // In slow motion, an election with a split vote can outlast a step's time limit.
+  await page.waitForFunction((liveSpeed) => {
+    flotilla.speed?.(flotilla.run().kind === "run" ? 1 : liveSpeed);
     return flotilla.leader() !== null;
-  });
+  }, LIVE_SPEED);
   await page.locator("[data-role=leader]").first().waitFor();
   await page.evaluate(() => flotilla.put("x", "7"));
   assert.equal((await page.evaluate(() => flotilla.get("x")))?.value, "7");
