@@ -13,9 +13,8 @@ import { codeQuery } from "../web/code_link.ts";
 import { CODE } from "#workers/browser/record_store.ts";
 import { reloadWhenStored } from "#tests/support/reload.ts";
 import { browserTest } from "#tests/support/browser.ts";
-import { violationsOf } from "#tests/support/watch_steps.ts";
+import { openRun, violationsOf } from "#tests/support/watch_steps.ts";
 import { layoutFaults } from "#tests/support/text_boxes.ts";
-import { turnOnAllControls } from "#tests/support/watch_steps.ts";
 import { assertShown, expect } from "#tests/support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -102,8 +101,8 @@ browserTest(
 
 browserTest(
   "a saved run with code in it is shown first, and plays to its violation when asked to",
-  "site",
-  async ({ page }) => {
+  "blank",
+  async ({ page, url }) => {
     const plan = {
       size: 3,
       profile: "teaching",
@@ -122,9 +121,7 @@ browserTest(
       action: { kind: "elect", member: id } as const,
     }));
     const text = runFileToText({ plan, actions, from: null, eventsBefore: 0, at: null });
-    await page.locator("[data-role=leader]").first().waitFor();
-    await page.getByRole("button", { name: "Skip the intro" }).click();
-    await turnOnAllControls(page);
+    await openRun(page, url);
     await page.getByRole("button", { name: "Files", exact: true }).click();
     await page.locator("input[type=file]").setInputFiles({
       name: "anna.json",
@@ -141,34 +138,29 @@ browserTest(
 );
 
 browserTest(
-  "a whole algorithm passes its first two stages, and runs a cluster on the stage",
-  "blank",
+  "a whole algorithm passes its first stage, runs a cluster on the stage, and loses nothing by a later failure",
+  { viewport: { width: 1280, height: 560 } },
   async ({ page, url }) => {
     const solution = new URL("../content/whole/answers/figure-2.js", import.meta.url);
-    await page.goto(`${url}#/write/raft/2`);
+    await page.goto(`${url}#/write/raft/1`);
     await page.locator(".cm-content").click();
     await page.keyboard.press("Control+A");
     await page.keyboard.insertText(await Deno.readTextFile(solution));
     await page.keyboard.press("Control+Enter");
     await page.locator("[data-answer=held]").waitFor();
-    // The long list of passed tests does not push the top bar out of the window.
+    // The list of passed tests does not push the top bar out of a low window.
     await expect(page.locator("[data-answer=held]")).toBeInViewport();
     assert.equal((await page.locator(".top-bar").boundingBox())!.y, 0);
     await page.locator("[data-test=minority][data-state=held]").waitFor();
     assert.deepEqual(await faultsOf(page), []);
 
-    // An earlier stage's run takes nothing away, and its verdict stays with that stage.
-    const passedCount = await page.locator("[data-test][data-state=held]").count();
-    await page.goto(`${url}#/write/raft/1`);
-    await expect(page.locator("[data-answer]")).toHaveCount(0);
-    await page.locator("[data-act=run-code]").click();
-    await page.locator("[data-answer=held]").waitFor();
-    await expect(page.locator("[data-test][data-state=held]")).toHaveCount(passedCount);
+    // A verdict stays with its stage.
+    const passed = page.locator("[data-test][data-state=held]"), passedCount = await passed.count();
     await page.locator("[data-next]").click();
     await expect(page).toHaveURL(/raft\/2$/);
     await expect(page.locator("[data-answer]")).toHaveCount(0);
-    await page.goBack();
 
+    await page.setViewportSize({ width: 1280, height: 800 });
     await page.locator("[data-own]").click();
     await page.evaluate(() => flotilla.speed(1));
     await page.locator("[data-role=leader]").first().waitFor();
@@ -176,11 +168,20 @@ browserTest(
     await page.locator("[data-role=stopped]").waitFor();
     await page.locator("[data-role=leader]").first().waitFor();
     assert.deepEqual(await faultsOf(page), []);
+
+    await page.goto(`${url}#/write/raft/1`);
+    await page.locator(".cm-content").click();
+    await page.keyboard.press("Control+A");
+    await page.keyboard.insertText("throw 1;");
+    await page.keyboard.press("Control+Enter");
+    await page.locator("[data-answer=fails]").waitFor();
+    await page.goto(`${url}#/write/raft/2`);
+    await expect(passed).toHaveCount(passedCount);
   },
 );
 
 browserTest(
-  "two tabs share their code, and what is replaced can be taken back",
+  "two tabs share their code, what is replaced can be taken back, and a failed save shows until it has worked",
   "blank",
   async ({ page, url }) => {
     const address = `${url}#/write/who-gets-my-vote`, other = await page.context().newPage();
@@ -210,32 +211,29 @@ browserTest(
     await page.locator("[data-version=typed]").getByRole("button", { name: writeEn.restore }).click();
     await other.locator(".cm-content").getByText("votedFor === null").waitFor();
     await other.close();
+
+    await page.locator(".cm-content").click();
+    const working = await page.evaluateHandle(() => {
+      const { put } = IDBObjectStore.prototype;
+      IDBObjectStore.prototype.put = () => {
+        throw new DOMException("", "QuotaExceededError");
+      };
+      return put;
+    });
+
+    await page.keyboard.type("/* mine */");
+
+    await page.locator("[data-not-kept]").waitFor();
+    // In one step, because a write that is still under way would take the button away.
+    await working.evaluate((put) => {
+      IDBObjectStore.prototype.put = put;
+      document.querySelector<HTMLElement>("[data-not-kept] button")!.click();
+    });
+    await page.locator("[data-not-kept]").waitFor({ state: "detached" });
+    await page.reload();
+    await page.locator(".cm-content").getByText("/* mine */").waitFor();
   },
 );
-
-browserTest("a failed save shows at the editor, until it has worked", "blank", async ({ page, url }) => {
-  await page.goto(`${url}#/write/who-gets-my-vote`);
-  await page.locator(".cm-content").click();
-  const working = await page.evaluateHandle(() => {
-    const { put } = IDBObjectStore.prototype;
-    IDBObjectStore.prototype.put = () => {
-      throw new DOMException("", "QuotaExceededError");
-    };
-    return put;
-  });
-
-  await page.keyboard.type("/* mine */");
-
-  await page.locator("[data-not-kept]").waitFor();
-  // In one step, because a write that is still under way would take the button away.
-  await working.evaluate((put) => {
-    IDBObjectStore.prototype.put = put;
-    document.querySelector<HTMLElement>("[data-not-kept] button")!.click();
-  });
-  await page.locator("[data-not-kept]").waitFor({ state: "detached" });
-  await page.reload();
-  await page.locator(".cm-content").getByText("/* mine */").waitFor();
-});
 
 /** Presses Tab until an element has the focus that the selector names. */
 async function tabTo(page: Page, selector: string): Promise<void> {
