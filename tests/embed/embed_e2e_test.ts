@@ -10,6 +10,7 @@ import { siteServer } from "#workers/command/site/site_server.js";
 import { browserTest, buildSite } from "../support/browser.ts";
 import { expect } from "../support/shown.ts";
 import { layoutFaults } from "../support/text_boxes.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
 
 browserTest(
   "two embedded clusters stay paused until clicked, run side by side, pause while hidden, and pass keys back",
@@ -103,12 +104,16 @@ browserTest(
     }),
 );
 
+const SIZES = [[350, 400], [560, 320], [760, 480]] as const;
+const ADDRESSES = ["lang=zh#/moments/stale-leader", "lang=en#/run?n=9", "theme=dark#/learn/election"];
+
 browserTest(
   "no text overlaps in an embedded page of any usual size",
   "blank",
   async ({ page, url }) => {
-    const checkSizes = async (name: string): Promise<void> => {
-      for (const [width, height] of [[350, 400], [560, 320], [760, 480]] as const) {
+    const checkSizes = async (name: string, turn: number): Promise<void> => {
+      // The short form gives each address one size.
+      for (const [width, height] of SIZES.filter((_, at) => IS_LONG_FORM || at === turn)) {
         await page.setViewportSize({ width, height });
         // The stage measures itself, and is drawn anew.
         await page.waitForFunction(
@@ -122,15 +127,13 @@ browserTest(
         assert.deepEqual(await page.evaluate(layoutFaults), [], `${name} at ${width}x${height}`);
       }
     };
-    for (
-      const address of ["lang=zh#/moments/stale-leader", "lang=en#/run?n=9", "theme=dark#/learn/election"]
-    ) {
+    for (const [turn, address] of ADDRESSES.entries()) {
       await page.goto(`${url}?embed=1&${address}`);
       await page.locator("[data-embed=still]").waitFor();
-      await checkSizes(`${address}, still,`);
+      await checkSizes(`${address}, still,`, turn);
       await page.locator("[data-embed] .btn.primary").click();
       await page.locator("[data-role=leader]").first().waitFor();
-      await checkSizes(address);
+      await checkSizes(address, turn);
     }
   },
 );

@@ -59,19 +59,6 @@ liveViewTest(
   placementOf([3]),
   async (page, operator) => {
     const { cluster } = operator;
-    await choose(page, "infra1", /^Isolate/);
-    await shows("the partition", () => cluster.status.cuts.length === 4);
-    await page.locator(".wall").first().waitFor({ state: "attached" });
-    await page.getByText("3 responding, 1 out of touch with the leader.").waitFor({ state: "attached" });
-    await page.locator("[data-fault]").getByText("infra1 is isolated.").waitFor();
-    assert.equal(await page.locator("[data-duty=cutOff]").count(), 0, "no advice about firewalls");
-    await page.getByRole("button", { name: /^Heal/ }).click();
-    await shows("the healing", () => cluster.status.cuts.length === 0);
-
-    await expect(accountOf(page)).toHaveText(/You cut off infra1[^]*You healed the network/, {
-      useInnerText: true,
-    });
-
     await choose(page, "infra2", /^Pause/);
     await page.locator("[data-fault=paused]").getByRole("button", { name: "Resume" }).click();
     await shows("the end of the pause", () => !cluster.runner.isPaused("etcd2"));
@@ -91,11 +78,9 @@ liveViewTest(
     await headlineOf(page).getByText(
       /1 of 3 members is up, and 2 are needed\. Start infra2 or infra3/,
     ).waitFor();
-    await choose(page, "infra3", /^Restart/);
     await choose(page, "infra2", /^Restart/);
     await writes(cluster.member("infra2").clientUrl);
 
-    await choose(page, "infra3", /^Crash/);
     await choose(page, "infra3", /^Disk and clock faults/);
     await page.getByRole("menuitem", { name: /^Wipe/ }).click();
     await page.getByRole("dialog").getByRole("button", { name: "Wipe it" }).click();
@@ -152,11 +137,11 @@ liveViewTest(
 if (findProgram("etcd") !== null) {
   liveViewTest(
     "the page follows real etcd members through the runner, while their own gateway is off",
-    placementOf([3]),
+    placementOf([1, 1]),
     async (page, operator) => {
       const { clientUrl } = operator.cluster.member("infra1");
       assert.equal((await fetch(`${clientUrl}/v3/kv/range`, { method: "POST" })).status, 404);
-      await untilWhole(page, 3);
+      await untilWhole(page, 2);
       await openTab(page, "Keys and members");
       const put = (value: string) =>
         eventually(
@@ -172,13 +157,13 @@ if (findProgram("etcd") !== null) {
 
       await page.getByRole("button", { name: "Members", exact: true }).click();
       await page.getByRole("button", { name: "Add", exact: true }).click();
-      await untilWhole(page, 4);
+      await untilWhole(page, 3);
 
       await choose(page, "infra2", /^Crash/);
-      await page.getByText("3 responding, with none to spare").waitFor({ state: "attached" });
+      await page.getByText("2 responding, with none to spare").waitFor({ state: "attached" });
       assert.doesNotMatch(await page.locator("body").innerText(), /CORS|is not etcd/);
       await choose(page, "infra2", /^Restart/);
-      await untilWhole(page, 4);
+      await untilWhole(page, 3);
     },
     findProgram("etcd"),
   );

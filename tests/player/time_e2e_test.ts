@@ -1,13 +1,13 @@
 /// <reference lib="dom" />
-// The time bar over real workers: the pointer, the layout, and a link that opens the same moment in another
-// browser and in Deno.
+// The time bar over real workers: the pointer, the layout, and a link that opens the same moment on a new
+// page and in Deno.
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { openRun } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { readRunQuery } from "#workers/share/run_link.ts";
-import { browserTest, newVisitor } from "../support/browser.ts";
+import { browserTest } from "../support/browser.ts";
 import { accountOf, alertWith, headlineOf } from "../support/page_parts.ts";
 import { assertShown, expect } from "../support/shown.ts";
 import { turnOnAllControls } from "../support/watch_steps.ts";
@@ -16,7 +16,7 @@ import { runThroughFailover, seekTo } from "./time_steps.ts";
 declare const flotilla: FlotillaConsole;
 
 browserTest(
-  "the pointer seeks, and a link opens the same event with the same hash for another visitor, and in Deno",
+  "the pointer seeks, and a link opens the same event with the same hash on a new page, and in Deno",
   "site",
   async ({ page, url }) => {
     const { atMs } = await runThroughFailover(page);
@@ -46,20 +46,15 @@ browserTest(
     assert.equal(here.run.eventNumber, shared.eventNumber);
     assert.equal(here.run.hash, shared.hash);
 
-    const stranger = await newVisitor({});
-    try {
-      const other = await stranger.newPage();
-      await other.goto(link);
-      await turnOnAllControls(other);
-      await other.locator("[data-run-hash]").waitFor();
-      await other.waitForFunction((hash) => flotilla.run().hash === hash, shared.hash);
-      assert.equal(await other.evaluate(() => flotilla.run().eventNumber), shared.eventNumber);
-      // Only a browser's decompression reports a stream that ends early.
-      await other.evaluate(() => location.hash = "#/run?v=12&j=AAAA");
-      await alertWith(other, "a part of it is missing").waitFor();
-    } finally {
-      await stranger.close();
-    }
+    await page.goto("about:blank");
+    await page.goto(link);
+    await turnOnAllControls(page);
+    await page.locator("[data-run-hash]").waitFor();
+    await page.waitForFunction((hash) => flotilla.run().hash === hash, shared.hash);
+    assert.equal(await page.evaluate(() => flotilla.run().eventNumber), shared.eventNumber);
+    // Only a browser's decompression reports a stream that ends early.
+    await page.evaluate(() => location.hash = "#/run?v=12&j=AAAA");
+    await alertWith(page, "a part of it is missing").waitFor();
   },
 );
 

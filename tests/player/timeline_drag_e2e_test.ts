@@ -9,33 +9,39 @@ import { openRun } from "../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
-for (const ending of ["pointerup", "pointercancel"]) {
-  browserTest(`a drag on a slow page ends at ${ending}, and Space then plays`, "blank", async (test) => {
+browserTest(
+  "a drag on a slow page ends when it is released or cancelled, and Space then plays",
+  "blank",
+  async (test) => {
     const { page, url } = test;
     await openRun(page, url);
     await page.evaluate(() => flotilla.speed(1 / 80));
-    const track = page.getByRole("slider", { name: "Timeline" });
-    const { x, y, width } = (await track.boundingBox())!;
-    const atMs = async () => Number(await track.getAttribute("data-at"));
+    for (const ending of ["pointerup", "pointercancel"]) {
+      const track = page.getByRole("slider", { name: "Timeline" });
+      const { x, y, width } = (await track.boundingBox())!;
+      const atMs = async () => Number(await track.getAttribute("data-at"));
 
-    await page.mouse.move(x + width * 0.9, y + 30);
-    await page.mouse.down();
-    await page.mouse.move(x + width * 0.6, y + 30);
-    await assertShown(async () => await atMs() > 0, true);
-    await page.locator("[data-clock=paused]").waitFor();
+      await page.mouse.move(x + width * 0.9, y + 30);
+      await page.mouse.down();
+      await page.mouse.move(x + width * 0.6, y + 30);
+      await assertShown(async () => await atMs() > 0, true);
+      await page.locator("[data-clock=paused]").waitFor();
 
-    const frames = await page.evaluateHandle(holdFrames);
-    const heldMs = await atMs();
-    await page.mouse.move(x + width * 0.1, y + 30);
-    assert.equal(await atMs(), heldMs, "a move waits for the next frame");
-    await (ending === "pointerup" ? page.mouse.up() : track.dispatchEvent(ending));
-    assert(await atMs() < heldMs, "the end of the drag does not wait");
-    await page.keyboard.press("Space");
-    await frames.evaluate((held) => held.release());
+      const frames = await page.evaluateHandle(holdFrames);
+      const heldMs = await atMs();
+      await page.mouse.move(x + width * 0.1, y + 30);
+      assert.equal(await atMs(), heldMs, "a move waits for the next frame");
+      await (ending === "pointerup" ? page.mouse.up() : track.dispatchEvent(ending));
+      assert(await atMs() < heldMs, "the end of the drag does not wait");
+      await page.keyboard.press("Space");
+      await frames.evaluate((held) => held.release());
 
-    await expect(page.locator("[data-clock=running]")).toBeVisible();
-  });
-}
+      await expect(page.locator("[data-clock=running]")).toBeVisible();
+      await page.keyboard.press("n");
+      await page.locator(".track[data-at=now]").waitFor();
+    }
+  },
+);
 
 /** Runs in the page. Lets the pending animation frame pass, and postpones all later ones. */
 async function holdFrames(): Promise<{ release(): Promise<void> }> {

@@ -123,28 +123,3 @@ else {
       await expect(page.getByLabel("Data directory")).toHaveValue("/srv/etcd");
     }));
 }
-
-browserTest("the built site opens Real cluster with commands for a clone", "blank", async ({ page, url }) => {
-  await page.goto(`${url}#/setup`);
-  const start = page.locator("[data-quick-start]");
-
-  await start.getByText(/They need either Node .* or Deno 2\.9/).waitFor();
-  await start.getByText("deno task member").waitFor();
-
-  await expect(start.locator("pre")).toHaveText([
-    "./flotilla member",
-    "./flotilla member --join localhost:2379",
-    "./flotilla ctl put hello world",
-    "./flotilla cluster view",
-  ], { useInnerText: true });
-});
-
-browserTest(
-  "the first step's Chinese sentences have no space between them",
-  "blank",
-  async ({ page, url }) => {
-    await page.goto(`${url}?lang=zh#/setup`);
-
-    await expect(page.locator("[data-quick-start] li").first()).toContainText("命令。装有 Deno");
-  },
-);

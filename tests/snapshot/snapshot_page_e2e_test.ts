@@ -15,7 +15,7 @@ const FILE = sampleSnapshot();
 
 browserTest(
   "a cluster starts with the keys of a snapshot, and keeps them after a reload",
-  "site",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/snapshot`);
     await give(page, "backup.db", FILE);
@@ -34,7 +34,7 @@ browserTest(
     assert.ok(members.every(({ revision }) => revision >= 157), JSON.stringify(members));
 
     await page.reload();
-    await page.waitForFunction(() => typeof flotilla === "object" && flotilla.leader() !== null);
+    await page.waitForFunction((speed) => (flotilla.speed?.(speed), flotilla.leader() !== null), LIVE_SPEED);
     assert.equal(await page.evaluate(async () => (await flotilla.get("colour"))?.value), "black");
     assert.equal(await page.evaluate(async () => (await flotilla.get("k/001"))?.value), "value 1");
   },

@@ -18,7 +18,7 @@ const SEED = 1;
 
 const checkAxe = async (page: Page) => assert.deepEqual(await violationsOf(page, "#app"), [], page.url());
 
-browserTest("the lessons break no rule of axe", "blank", async ({ page, url }) => {
+browserTest("the lessons break no rule of axe", { reducedMotion: "reduce" }, async ({ page, url }) => {
   await page.goto(`${url}#/learn`);
   await page.getByRole("heading", { name: learnEn.title }).waitFor();
   await checkAxe(page);
@@ -84,7 +84,7 @@ browserTest("the lessons break no rule of axe", "blank", async ({ page, url }) =
 });
 
 browserTest(
-  "the exam, its result and an explanation break no rule of axe",
+  "the exam, its result and an explanation break no rule of axe, and a late one does not navigate",
   "blank",
   async ({ page, url }) => {
     const items = closingExam(SEED);
@@ -100,6 +100,22 @@ browserTest(
     await page.waitForSelector("[data-exam=done]");
     await checkAxe(page);
 
+    const { promise: left, resolve } = Promise.withResolvers<void>();
+    const script = /show_explanation-.*\.js$/;
+    await page.route(script, (route) => left.then(() => route.continue()));
+    const excluded = items.findIndex((item) => item.kind === "picture" && item.verdict.kind === "impossible");
+    const [request] = await Promise.all([
+      page.waitForRequest(script),
+      page.locator(`[data-show="${excluded}"]`).click(),
+    ]);
+    await page.evaluate(() => location.hash = "#/logs");
+    await page.locator("[data-exam]").waitFor({ state: "detached" });
+    resolve();
+    // The page's own import began earlier, so it goes on first.
+    await page.evaluate(`import("${request.url()}").then(() => new Promise((done) => setTimeout(done)))`);
+    assert.equal(await page.evaluate(() => location.hash), "#/logs");
+
+    await page.goBack();
     const joint = items.findIndex((item) => item.kind === "case" && item.asked.topic === "joint");
     await page.locator(`[data-show="${joint}"]`).click();
     await page.locator("[data-voter-lists]").getByText(/old.*new/).first().waitFor();

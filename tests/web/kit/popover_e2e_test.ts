@@ -8,7 +8,7 @@ import { openRun } from "../../support/watch_steps.ts";
 const POPOVER = ":is([role=dialog], [role=menu])";
 
 browserTest(
-  "each popover takes and returns the focus, and closes at a press outside",
+  "each popover takes and returns the focus, closes at a press outside, and comes into view in a low window",
   "blank",
   async ({ page, url }) => {
     await openRun(page, url);
@@ -25,27 +25,15 @@ browserTest(
       await page.mouse.click(2, 400);
       await expect(page.locator(POPOVER)).toHaveCount(0);
     }
-  },
-);
 
-browserTest("Share, then Embed, keeps the focus", "blank", async ({ page, url }) => {
-  await page.goto(`${url}#/run?s=1`);
-  const share = page.getByRole("button", { name: "Share", exact: true });
+    const share = page.getByRole("button", { name: "Share this moment" });
+    await share.press("Enter");
+    await page.getByRole("button", { name: "Embed" }).press("Enter");
+    await page.locator(`${POPOVER}:focus-within [data-embed-lines=frame]`).waitFor();
+    await page.keyboard.press("Escape");
+    await expect(share).toBeFocused();
 
-  await share.press("Enter");
-  await page.getByRole("button", { name: "Embed" }).press("Enter");
-  await page.locator(`${POPOVER}:focus-within [data-embed-lines=frame]`).waitFor();
-  await page.keyboard.press("Escape");
-
-  await expect(share).toBeFocused();
-});
-
-browserTest(
-  "on a phone in landscape, Share's question and its link come into view",
-  "blank",
-  async (test) => {
-    const { page, url } = test;
-    await openRun(page, url);
+    await page.evaluate(() => flotilla.resumeClock());
     await page.evaluate(() => flotilla.put("token", "secret"));
     await page.setViewportSize({ width: 780, height: 390 });
     await page.getByRole("button", { name: "Time", exact: true }).click();

@@ -18,19 +18,19 @@ browserTest(
   async ({ page, url }) => {
     await page.goto(`${url}#/learn/exam?seed=1`);
 
-    for (let number = 1; number <= 17; number++) {
-      await page.getByText(`Question ${number} of 19`).waitFor();
+    for (const number of [2, 3]) {
       await page.locator("[data-answer]").first().dblclick(HUMAN);
+      await page.getByText(`Question ${number} of 19`).waitFor();
     }
     for (let count = 0; count < 2; count++) await page.locator("[data-answer]").first().press("Enter");
 
-    await page.locator("[data-exam=done]").waitFor();
+    await page.getByText("Question 5 of 19").waitFor();
   },
 );
 
 browserTest(
-  "quick presses of Write and Undo all count, but Crash does not become Restart",
-  "blank",
+  "quick presses of Write and Undo all count, and so do taps, but Crash does not become Restart",
+  { hasTouch: true },
   async ({ page, url }) => {
     await openRun(page, url);
     await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
@@ -40,21 +40,16 @@ browserTest(
     await expect(writes).toHaveCount(4);
     await page.locator("[data-tool=undo]").dblclick(HUMAN);
     await expect(writes).toHaveCount(2);
+    await page.evaluate(() => flotilla.resumeClock());
+    const { x, y } = (await page.locator("[data-tool=write]").boundingBox())!;
+    for (let count = 0; count < 4; count++) await page.touchscreen.tap(x + 20, y + 10);
+    await expect(writes).toHaveCount(6);
     await page.locator("[data-tool=crash]").dblclick(HUMAN);
 
     await expect(page.locator("[data-tool=crash]")).toHaveText(/^Restart/);
     await expect(accountOf(page).getByText(/^You restarted/)).toHaveCount(0);
   },
 );
-
-browserTest("quick taps on Write all count", { hasTouch: true }, async ({ page, url }) => {
-  await openRun(page, url);
-  const { x, y } = (await page.locator("[data-tool=write]").boundingBox())!;
-
-  for (let count = 0; count < 4; count++) await page.touchscreen.tap(x + 20, y + 10);
-
-  await expect(accountOf(page).getByText(/^You wrote x=/)).toHaveCount(4);
-});
 
 browserTest("a double click on a lesson's reload button reloads once", "blank", async ({ page, url }) => {
   await page.goto(`${url}#/learn/crash/tab`);

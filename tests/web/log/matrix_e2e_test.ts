@@ -35,16 +35,16 @@ function areInTheOpen(page, selector) {
 }
 
 browserTest(
-  "the conflict, the committed write and the newest entry are in view",
+  "the conflict and the newest entries are in view, a selection moves nothing, and a drawer leaves the actions usable",
   "blank",
   async ({ page, url }) => {
     await makeConflict(page, url);
 
     for (
-      const [width, height, entryCountMin] of [[1366, 768, 10], [1280, 720, 9], [1920, 1080, 12], [
-        390,
-        844,
-        5,
+      const [width, height, entryCountMin] of [[390, 844, 5], [1920, 1080, 12], [1280, 720, 9], [
+        1366,
+        768,
+        10,
       ]]
     ) {
       await page.setViewportSize({ width, height });
@@ -70,15 +70,7 @@ browserTest(
       );
       assert(Math.min(...fontSizes) >= 12);
     }
-  },
-);
 
-browserTest(
-  "selecting a member moves nothing, and a drawer leaves the actions usable",
-  "blank",
-  async ({ page, url }) => {
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await makeConflict(page, url);
     const places = () =>
       Promise.all(
         [".stage", ".matrix svg", "[data-headline]", ".actions"].map((part) =>

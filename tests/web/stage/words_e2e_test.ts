@@ -36,41 +36,42 @@ for (const [language, runsOf] of Object.entries(SAMPLES)) {
   );
 }
 
-browserTest("on a short phone, a partition's conflicting row is in view", "blank", async ({ page, url }) => {
-  const { run, leader, followers, ask, wait } = settled([3]);
-  run.act({ kind: "partition", groups: [[leader], followers] });
-  ask(leader, put("x", "2"));
-  wait(900);
-  await page.setViewportSize({ width: 390, height: 664 });
+browserTest(
+  "on a short phone, a partition's conflicting row is in view, and Undo's notice covers no member",
+  "blank",
+  async ({ page, url }) => {
+    const { run, leader, followers, ask, wait } = settled([3]);
+    run.act({ kind: "partition", groups: [[leader], followers] });
+    ask(leader, put("x", "2"));
+    wait(900);
+    await page.setViewportSize({ width: 390, height: 664 });
 
-  await page.goto(url + await addressOf(run));
+    await page.goto(url + await addressOf(run));
 
-  await page.locator("[data-conflict]").waitFor();
-  for (const row of await page.locator("[data-log-row]").all()) {
-    await expect(row).toBeInViewport({ ratio: 0.95 });
-  }
-  await expect(page.locator("[data-tool=heal]")).toBeInViewport({ ratio: 1 });
-});
+    await page.locator("[data-conflict]").waitFor();
+    for (const row of await page.locator("[data-log-row]").all()) {
+      await expect(row).toBeInViewport({ ratio: 0.95 });
+    }
+    await expect(page.locator("[data-tool=heal]")).toBeInViewport({ ratio: 1 });
 
-browserTest("on a phone, Undo's notice covers no member", "blank", async ({ page, url }) => {
-  await page.setViewportSize(PHONE);
-  await page.goto(url + await addressOf(SCENES.write()));
-  await page.getByRole("button", { name: "Crash the leader" }).click();
-  await page.evaluate(() => {
-    // The notice disappears by itself, so it is measured as soon as it appears.
-    new MutationObserver(() => {
-      const notice = document.querySelector(".notice")?.getBoundingClientRect();
-      if (notice) {
-        globalThis.gap = notice.top - document.querySelector(".stage").getBoundingClientRect().bottom;
-      }
-    }).observe(document.body, { childList: true, subtree: true });
-  });
+    await page.setViewportSize(PHONE);
+    await page.locator("[data-tool=heal]").click();
+    await page.evaluate(() => {
+      // The notice disappears by itself, so it is measured as soon as it appears.
+      new MutationObserver(() => {
+        const notice = document.querySelector(".notice")?.getBoundingClientRect();
+        if (notice) {
+          globalThis.gap = notice.top - document.querySelector(".stage").getBoundingClientRect().bottom;
+        }
+      }).observe(document.body, { childList: true, subtree: true });
+    });
 
-  await page.getByRole("button", { name: /^Undo/ }).click();
+    await page.getByRole("button", { name: /^Undo/ }).click();
 
-  await page.waitForFunction(() => globalThis.gap !== undefined);
-  assert(await page.evaluate(() => globalThis.gap >= 0));
-});
+    await page.waitForFunction(() => globalThis.gap !== undefined);
+    assert(await page.evaluate(() => globalThis.gap >= 0));
+  },
+);
 
 /** Runs in the page. */
 function collisions(): string[] {
