@@ -131,9 +131,8 @@ browserTest(
     await expect(page.locator("[data-run-with-code] pre")).toHaveText(/const enough/, { useInnerText: true });
 
     await page.locator("[data-act=play-run]").click();
-    await page.evaluate(() => flotilla.speed(20));
 
-    await page.locator("[data-violation=oneLeaderPerTerm]").waitFor();
+    await playUntil(page, "[data-violation=oneLeaderPerTerm]");
   },
 );
 
@@ -162,11 +161,10 @@ browserTest(
 
     await page.setViewportSize({ width: 1280, height: 800 });
     await page.locator("[data-own]").click();
-    await page.evaluate(() => flotilla.speed(1));
-    await page.locator("[data-role=leader]").first().waitFor();
+    await playUntil(page, "[data-role=leader]");
     await page.locator("[data-act=own-crash]").click();
     await page.locator("[data-role=stopped]").waitFor();
-    await page.locator("[data-role=leader]").first().waitFor();
+    await playUntil(page, "[data-role=leader]");
     assert.deepEqual(await faultsOf(page), []);
 
     await page.goto(`${url}#/write/raft/1`);
@@ -234,6 +232,14 @@ browserTest(
     await page.locator(".cm-content").getByText("/* mine */").waitFor();
   },
 );
+
+/** Sets the speed at every poll, because a run that is still opening would begin in slow motion. */
+async function playUntil(page: Page, selector: string): Promise<void> {
+  await page.waitForFunction((selector) => {
+    if (flotilla.members().length > 0) flotilla.speed(1);
+    return document.querySelector(selector) !== null;
+  }, selector);
+}
 
 /** Presses Tab until an element has the focus that the selector names. */
 async function tabTo(page: Page, selector: string): Promise<void> {
