@@ -55,7 +55,7 @@ async function choose(page: Page, member: string, action: RegExp): Promise<void>
 }
 
 liveViewTest(
-  "the playground's tools act on real processes, and the page names the faults",
+  "the playground's tools act on real processes, also with a login, and the page names the faults",
   placementOf([3]),
   async (page, operator) => {
     const { cluster } = operator;
@@ -87,52 +87,38 @@ liveViewTest(
     await page.locator("[data-fault=wiped]").getByRole("button", { name: "Replace" }).click();
     await shows("the new member", () => cluster.runner.isRunning("etcd3"));
     await untilWhole(page, 3);
-  },
-);
-
-liveViewTest(
-  "the page asks for a login, and changes the membership with it",
-  placementOf([1, 1]),
-  async (page, operator) => {
-    await enableAuth(operator.cluster.member("infra1").clientUrl);
-    const logIn = async (prompt: string, password: string) => {
-      await page.getByText(prompt).waitFor();
-      await page.getByLabel("Password").fill(password);
-      await page.getByRole("button", { name: "Log in" }).click();
-    };
-    const events = accountOf(page);
-    await events.getByText("infra2 requires a login.").first().waitFor();
-    await headlineOf(page).getByText("Login required.").waitFor();
-    assert.doesNotMatch(await events.innerText(), /stopped responding/);
-    await logIn("Log in to read from this cluster.", "wrong");
-    await logIn("The user name or password is wrong.", ROOT_LOGIN.password);
-    await untilWhole(page, 2);
-
-    await openTab(page, "Keys and members");
-    await page.getByRole("button", { name: "Members", exact: true }).click();
-    await page.getByRole("combobox", { name: "Site" }).selectOption("B");
-    await page.getByRole("button", { name: "Add", exact: true }).click();
-    await untilWhole(page, 3);
     await page.getByText("Changing the membership").waitFor({ state: "detached" });
-    assert.equal(operator.status.members[2]!.site, "B");
 
-    await openTab(page, "What happened");
-    // A member that is slow to start is announced by its ID, since it has no name yet.
-    await expect(events).toHaveText(
-      /infra3 was added\.|(?<id>\w+…) was added\.[^]*Member \k<id> started as infra3\./,
-      {
-        useInnerText: true,
-      },
-    );
-    await choose(page, "infra1", /^Remove/);
-    await page.getByRole("dialog").getByRole("button", { name: "Remove it" }).click();
-    await untilWhole(page, 2);
-    await shows(
-      "the removal",
-      () => operator.status.members.map(({ name }) => name).join() === "infra2,infra3",
-    );
+    await removeWithLogin(page, operator);
   },
 );
+
+async function removeWithLogin(page: Page, operator: ClusterOperator): Promise<void> {
+  // A new page has an empty account.
+  await page.reload();
+  await untilWhole(page, 3);
+  await enableAuth(operator.cluster.member("infra1").clientUrl);
+  const logIn = async (prompt: string, password: string) => {
+    await page.getByText(prompt).waitFor();
+    await page.getByLabel("Password").fill(password);
+    await page.getByRole("button", { name: "Log in" }).click();
+  };
+  const events = accountOf(page);
+  await events.getByText("infra2 requires a login.").first().waitFor();
+  await headlineOf(page).getByText("Login required.").waitFor();
+  assert.doesNotMatch(await events.innerText(), /stopped responding/);
+  await logIn("Log in to read from this cluster.", "wrong");
+  await logIn("The user name or password is wrong.", ROOT_LOGIN.password);
+  await untilWhole(page, 3);
+
+  await choose(page, "infra1", /^Remove/);
+  await page.getByRole("dialog").getByRole("button", { name: "Remove it" }).click();
+  await untilWhole(page, 2);
+  await shows(
+    "the removal",
+    () => operator.status.members.map(({ name }) => name).sort().join() === "infra2,infra3",
+  );
+}
 
 if (findProgram("etcd") !== null) {
   liveViewTest(
@@ -156,8 +142,19 @@ if (findProgram("etcd") !== null) {
       }
 
       await page.getByRole("button", { name: "Members", exact: true }).click();
+      await page.getByRole("combobox", { name: "Site" }).selectOption("B");
       await page.getByRole("button", { name: "Add", exact: true }).click();
       await untilWhole(page, 3);
+      await page.getByText("Changing the membership").waitFor({ state: "detached" });
+      assert.equal(operator.status.members[2]!.site, "B");
+      await openTab(page, "What happened");
+      // A member that is slow to start is announced by its ID, since it has no name yet.
+      await expect(accountOf(page)).toHaveText(
+        /infra3 was added\.|(?<id>\w+…) was added\.[^]*Member \k<id> started as infra3\./,
+        {
+          useInnerText: true,
+        },
+      );
 
       await choose(page, "infra2", /^Crash/);
       await page.getByText("2 responding, with none to spare").waitFor({ state: "attached" });
