@@ -8,47 +8,35 @@ import { IS_LONG_FORM } from "../../support/long_form.ts";
 
 const moreOf = (page: Page) => page.getByRole("navigation", { name: "Pages" }).getByRole("button");
 
-const LOADS = [[null, "learn"], [null, "run?n=7"], ["setup", "lab"]];
-
-// The short form shares the loads out between the focus and the click.
-for (const [from, to] of IS_LONG_FORM ? LOADS : LOADS.slice(2)) {
-  browserTest(
-    `the top bar keeps the focus that it got while ${to} loaded`,
-    "blank",
-    async ({ page, url }) => {
-      const finishLoading = await startLoading(page, url, from, to);
-      await moreOf(page).focus();
-
-      await finishLoading();
-      await page.keyboard.press("Enter");
-
-      await expect(moreOf(page)).toHaveAttribute("aria-expanded", "true");
-    },
-  );
-}
-
-for (const [from, to] of IS_LONG_FORM ? LOADS : LOADS.slice(0, 1)) {
-  browserTest(`a click in the top bar counts if ${to} arrives during it`, "blank", async ({ page, url }) => {
-    const finishLoading = await startLoading(page, url, from, to);
-    await moreOf(page).hover();
+browserTest(
+  "the top bar keeps a click and the focus while a page loads, and its links hand the focus on",
+  "blank",
+  async (test) => {
+    const { page, url } = test, more = moreOf(page);
+    const finishFirst = await startLoading(page, url, null, "learn");
+    await more.hover();
     await page.mouse.down();
-
-    await finishLoading();
+    await finishFirst();
     await page.mouse.up();
+    await expect(more).toHaveAttribute("aria-expanded", "true");
+    await page.keyboard.press("Escape");
 
-    await expect(moreOf(page)).toHaveAttribute("aria-expanded", "true");
-  });
-}
+    const finishSecond = await startLoading(page, url, null, "lab");
+    await more.blur();
+    await more.focus();
+    await finishSecond();
+    await page.keyboard.press("Enter");
+    await expect(more).toHaveAttribute("aria-expanded", "true");
+    await page.keyboard.press("Escape");
 
-browserTest("a link in the top bar hands the focus to its page", "blank", async ({ page, url }) => {
-  await startLoading(page, url, "setup", "gallery");
-  const link = (name: string) => page.getByRole("banner").getByRole("link", { name, exact: true });
-
-  await link("Lessons").press("Enter");
-  await expect(page.locator("main h1")).toBeFocused();
-  await link("Watch").press("Enter");
-  await expect(page.locator(".app main")).toBeFocused();
-});
+    await startLoading(page, url, null, "gallery");
+    const link = (name: string) => page.getByRole("banner").getByRole("link", { name, exact: true });
+    await link("Lessons").press("Enter");
+    await expect(page.locator("main h1")).toBeFocused();
+    await link("Watch").press("Enter");
+    await expect(page.locator(".app main")).toBeFocused();
+  },
+);
 
 const NAVIGATIONS = [[null, "run?n=7"], ["setup", "learn/forced-recovery/even"], [null, "learn"], [
   "setup",

@@ -6,8 +6,8 @@ import { IS_LONG_FORM } from "../../support/long_form.ts";
 import { runMonkey } from "./monkey.ts";
 import { SCREENS } from "./steps.ts";
 
-/** The short form visits live members and a small page. */
-const SEEDS = IS_LONG_FORM ? Array.from({ length: 50 }, (_, at) => at + 1) : [3, 8];
+/** The short form visits a small page. walk_e2e_test.ts has a random walk on live members. */
+const SEEDS = IS_LONG_FORM ? Array.from({ length: 50 }, (_, at) => at + 1) : [8];
 
 /** The main pages on small screens, for a visitor who lets each screen settle. */
 const SETTLED_VISITS = [
