@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { existsSync, readdirSync } from "node:fs";
 import recorded from "./durations.json" with { type: "json" };
+import { secondsOf } from "./durations.ts";
 import { jobsOf } from "./jobs.ts";
 import { nextJob } from "./next_job.ts";
 import { opensPages, runsPage, select, tierOf } from "./selection.ts";
@@ -18,6 +19,15 @@ Deno.test("every test file but the soak tests is either quick or in the gate", (
 
 Deno.test("every slow or end-to-end file has been timed (./flotilla test FILE --record)", () => {
   assert.deepEqual(filesOf("slow", "e2e").filter((file) => !(file in recorded)), []);
+});
+
+/** Lower this when tests get cheaper. CI would fit into 45 minutes on two cores at about 3,800. */
+const PROCESSOR_SECONDS_MAX = 5_400;
+
+Deno.test("the tests of each change keep to their budget, so a new one is paid for by another", () => {
+  const seconds = filesOf("all").reduce((sum, file) => sum + secondsOf(file), 0);
+
+  assert(seconds <= PROCESSOR_SECONDS_MAX, `they are recorded with ${Math.round(seconds)} s`);
 });
 
 Deno.test("a feature runs its page tests, including those that the quick tier leaves to the gate", () => {
