@@ -1,4 +1,4 @@
-// Cuts and delays between members that were started by hand, and who may ask for them.
+// Cuts and delays between members that were started by hand, and which requests for them are refused.
 
 import assert from "node:assert/strict";
 import http from "node:http";

@@ -1,4 +1,4 @@
-// Tests snapshot transfers between members, whose HTTP body is generated while it is sent.
+// Tests snapshot transfers between members. The HTTP body is generated while it is sent.
 // tests/tcp/disk/tight_disk_e2e_test.ts sends a large one between real members.
 
 import assert from "node:assert/strict";

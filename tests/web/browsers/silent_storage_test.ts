@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// A browser whose IndexedDB never responds.
+// The page when IndexedDB never responds.
 
 import { pageTest } from "../../support/in_process.ts";
 import { alertWith } from "../../support/page_parts.ts";

@@ -18,7 +18,7 @@ browserTest(
   "blank",
   async (test) => {
     const { page, url } = test;
-    // A wider page plays an outage beside the table, whose text changes by itself.
+    // A wider page plays an outage beside the table, which keeps changing the text.
     await page.setViewportSize({ width: 1100, height: 800 });
     await page.goto(`${url}#/lab`);
     const field = page.getByLabel(/Members per (site|zone)/);

@@ -28,7 +28,7 @@ browserTest(
     assert.ok((await waitForLeader(page)).view!.term > first.view!.term);
     await page.evaluate(() => harness.put("after", "2").then(() => harness.del("before")));
 
-    // A worker does not start a member whose lock another holds.
+    // A worker does not start a member while its lock is held elsewhere.
     const second = await context.newPage();
     listenForComplaints(second, complaints);
     await second.goto(url);

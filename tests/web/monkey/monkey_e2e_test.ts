@@ -9,7 +9,7 @@ import { SCREENS } from "./steps.ts";
 /** The short form visits a small page. walk_e2e_test.ts has a random walk on live members. */
 const SEEDS = IS_LONG_FORM ? Array.from({ length: 50 }, (_, at) => at + 1) : [8];
 
-/** The main pages on small screens, for a visitor who lets each screen settle. */
+/** The main pages on small screens, with a wait for each screen to settle. */
 const SETTLED_VISITS = [
   { seed: 3, home: "learn/meet-the-crew", screen: SCREENS.phone, locale: "zh-CN", hasTouch: true },
   { seed: 4, home: "lab", screen: SCREENS.smallLandscape, locale: "en-US", hasTouch: true },
