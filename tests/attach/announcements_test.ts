@@ -5,7 +5,7 @@ import type { Page } from "playwright-core";
 import { listen } from "../support/announcements.ts";
 import { pageTest } from "../support/in_process.ts";
 import { assertShown } from "../support/shown.ts";
-import { connect, untilWhole } from "./attach_steps.ts";
+import { connect, pressInEditor, typeNewKey, untilWhole } from "./attach_steps.ts";
 import { MockMembers } from "./mock_members.ts";
 
 async function listenToCluster(page: Page, url: string) {
@@ -31,14 +31,11 @@ pageTest("a failover and a lost quorum are spoken once, in order", "blank", asyn
   assert.deepEqual(sentences, [...new Set(sentences)]);
 });
 
-pageTest("a write from the Keys panel is confirmed once", "blank", async ({ page, url }) => {
+pageTest("a write from the editor is confirmed once", "blank", async ({ page, url }) => {
   const { heard } = await listenToCluster(page, url);
-  await page.getByRole("tab", { name: "Keys and members" }).click();
-  const pane = page.locator("#attach-pane");
-  await pane.getByLabel("Key", { exact: true }).fill("k");
-  await pane.getByLabel("Value", { exact: true }).fill("v");
+  await typeNewKey(page, "k", "v");
 
-  await pane.getByRole("button", { name: /^put/i }).click();
+  await pressInEditor(page, "Save");
   await page.waitForTimeout(3_000);
 
   assert.deepEqual(await heard(), ["You wrote k=v through n1."]);

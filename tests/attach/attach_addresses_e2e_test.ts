@@ -5,8 +5,7 @@ import assert from "node:assert/strict";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { singleMemberFlags, withBench } from "../support/tools.ts";
 import { browserTest, newVisitor } from "../support/browser.ts";
-import { openTab } from "../support/page_parts.ts";
-import { connect, detach, ignoreNetworkErrors, row } from "./attach_steps.ts";
+import { connect, detach, ignoreNetworkErrors, putKey, row, showKeys } from "./attach_steps.ts";
 import { expect } from "../support/shown.ts";
 
 browserTest(
@@ -60,13 +59,12 @@ browserTest(
         await detach(visitor);
         await logInAs("ann", "annpw");
         await visitor.locator("[data-member=alone][data-role=leader]").waitFor();
-        await openTab(visitor, "Keys and members");
+        await showKeys(visitor);
         await visitor.getByText("permission denied").waitFor();
         await visitor.getByLabel("Key prefix").fill("ann/");
         await row(visitor, "ann/1").getByText("hers").waitFor();
         await visitor.getByText("Changes appear live.").waitFor();
-        await visitor.getByLabel("Key", { exact: true }).fill("ann/2");
-        await visitor.getByRole("button", { name: "Put", exact: true }).click();
+        await putKey(visitor, "ann/2");
         await row(visitor, "ann/2").waitFor();
         await detach(visitor);
 

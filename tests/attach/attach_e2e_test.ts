@@ -15,9 +15,14 @@ import {
   flotillaFleet,
   gatewayPut,
   ignoreNetworkErrors,
+  keyEditor,
   leaderNode,
+  pressInEditor,
   quoted,
   row,
+  showKeys,
+  typeNewKey,
+  valueField,
 } from "./attach_steps.ts";
 import { accountOf, openTab } from "../support/page_parts.ts";
 import { TestCluster } from "../support/test_cluster.ts";
@@ -39,20 +44,17 @@ async function checkFailover(
   // The release comes with an answer of its own, which can be later than the status.
   await leaderNode(page).and(page.getByLabel(release)).waitFor();
 
-  await openTab(page, "Keys and members");
+  await showKeys(page);
   await gatewayPut(fleet.endpoints[1]!, "outside", "seen");
   await row(page, "outside").getByText("seen").waitFor();
   await page.getByText("Changes appear live.").waitFor();
 
-  await page.getByLabel("Key", { exact: true }).fill("inside");
-  await page.getByLabel("Value", { exact: true }).fill("钥匙");
-  await page.getByRole("button", { name: "Put", exact: true }).click();
+  await typeNewKey(page, "inside", "钥匙");
+  await pressInEditor(page, "Save");
   await row(page, "inside").getByText("钥匙").waitFor();
-  await page.getByLabel("Value", { exact: true }).fill("");
+  await typeNewKey(page, "inside", "");
   await page.getByLabel("Key", { exact: true }).press("Enter");
-  await page.getByText(/inside is “钥匙”, since revision \d+\./).waitFor();
-  await page.getByRole("button", { name: "Get", exact: true }).click();
-  await page.getByText(/inside is “钥匙”, since revision \d+\./).waitFor();
+  await expect(valueField(page)).toHaveValue("钥匙");
 
   const old = (await leaderNode(page).getAttribute("data-member"))!;
   const oldTerm = Number(await leaderNode(page).getAttribute("data-term"));
@@ -66,19 +68,16 @@ async function checkFailover(
     [old, oldTerm] as const,
   );
   const next = (await leaderNode(page).getAttribute("data-member"))!;
-  await openTab(page, "What happened");
   await accountOf(page).getByText(`${old} stopped responding.`).first().waitFor();
   await accountOf(page).getByText(`${next} was elected in`).first()
     .waitFor();
   await page.locator("header").getByText("Quorum is 2 of 3.").waitFor();
 
-  await openTab(page, "Keys and members");
   await gatewayPut(fleet.endpoints[fleet.names.indexOf(next)]!, "after", "the fall");
   await row(page, "after").getByText("the fall").waitFor();
 
   await fleet.launch(fleet.names.indexOf(old));
   await page.locator(`[data-member=${old}][data-state=answers]`).waitFor();
-  await openTab(page, "What happened");
   await accountOf(page).getByText(`${old} responded again.`).first().waitFor();
 
   await detach(page);
@@ -89,7 +88,7 @@ async function changeMembersAndLeases({ page, url, complaints }: BrowserTest, fl
   await connect(page, url, fleet.endpoints);
   await leaderNode(page).waitFor();
   await page.locator("[data-member][data-state=answers]").nth(2).waitFor();
-  await openTab(page, "Keys and members");
+  await openTab(page, "Members");
   const pane = page.getByRole("complementary");
   await pane.getByRole("button", { name: "Members", exact: true }).click();
   await pane.locator("[data-row]").first().getByText("Applied index").waitFor();
@@ -111,33 +110,46 @@ async function changeMembersAndLeases({ page, url, complaints }: BrowserTest, fl
   const newcomer = (await page.locator("[data-member][data-state=unstarted]").getAttribute("data-member"))!;
   await openTab(page, "What happened");
   await accountOf(page).getByText(`${newcomer} was added as a learner.`).waitFor();
-  await openTab(page, "Keys and members");
+  await openTab(page, "Members");
   await pane.getByRole("button", { name: `Remove ${newcomer}` }).click();
   await pane.getByRole("button", { name: "Remove it" }).click();
   await page.locator("[data-member][data-state=unstarted]").waitFor({ state: "detached" });
   await openTab(page, "What happened");
   await accountOf(page).getByText(`${newcomer} was removed.`).waitFor();
 
-  const granted = await fetch(`http://${fleet.endpoints[0]}/v3/lease/grant`, {
-    method: "POST",
-    body: JSON.stringify({ TTL: 600, ID: "-4818471203321290000" }),
-  });
-  assert.equal(granted.status, 200, await granted.text());
-  await openTab(page, "Keys and members");
-  await pane.getByRole("button", { name: "Leases" }).click();
-  const hex = BigInt.asUintN(64, -4818471203321290000n).toString(16);
-  await pane.locator(`[data-lease="${hex}"]`).getByText(/left of 600 s/).waitFor();
-
-  await pane.getByRole("button", { name: "Keys", exact: true }).click();
-  await gatewayPut(fleet.endpoints[0]!, "doomed", "one");
-  await row(page, "doomed").getByRole("button").click();
-  await gatewayPut(fleet.endpoints[0]!, "doomed", "two");
-  await pane.getByText("2 changes since we attached.").waitFor();
-  await pane.getByRole("button", { name: "Delete", exact: true }).click();
-  await pane.getByText("Deleted doomed.").waitFor();
-  await row(page, "doomed").waitFor({ state: "detached" });
+  await editLeasedKey(page, fleet.endpoints[0]!);
   await detach(page);
   ignoreNetworkErrors(complaints);
+}
+
+async function editLeasedKey(page: Page, endpoint: string): Promise<void> {
+  const ask = async (path: string, body: object) =>
+    await (await fetch(`http://${endpoint}/v3/${path}`, { method: "POST", body: JSON.stringify(body) }))
+      .json();
+  const lease = "-4818471203321290000", key = btoa("/services/api1");
+  const stored = async () => (await ask("kv/range", { key })).kvs?.map((kv) => [atob(kv.value), kv.lease]);
+  await ask("lease/grant", { TTL: 600, ID: lease });
+  await showKeys(page);
+  const keyless = page.locator(`[data-lease="${BigInt.asUintN(64, BigInt(lease)).toString(16)}"]`);
+  await keyless.getByText(/of 600 s/).waitFor();
+  await ask("kv/put", { key, value: btoa('{"weight":1}'), lease });
+  await row(page, "/services/api1").getByText(/of 600 s/).waitFor();
+
+  await row(page, "/services/api1").getByRole("button").click();
+  await valueField(page).fill('{\n  "weight": 3\n}');
+  await ask("kv/put", { key, value: btoa('{"weight":2}'), lease });
+  await pressInEditor(page, "Save");
+  await keyEditor(page).getByText("The key was changed meanwhile").waitFor();
+  assert.deepEqual(await stored(), [['{"weight":2}', lease]]);
+  await pressInEditor(page, "Overwrite it");
+  await keyEditor(page).getByText("3 changes since we attached.").waitFor();
+  assert.deepEqual(await stored(), [['{"weight":3}', lease]]);
+
+  await ask("lease/revoke", { ID: lease });
+  await row(page, "/services/api1").getByText(/lease (is gone|revoked)/).waitFor();
+  await pressInEditor(page, "Save");
+  await keyEditor(page).getByText("The key is gone.").waitFor();
+  assert.equal(await stored(), undefined);
 }
 
 const FLEETS = [["etcd", etcdFleet, /etcd 3\.\d/], ["Flotilla", flotillaFleet, /Flotilla \d/]] as const;
@@ -188,11 +200,8 @@ browserTest(
       await page.getByRole("button", { name: "Connect", exact: true }).waitFor();
       await assertAccessible(page, "the form");
       await connect(page, url, [endpoint]);
-      await openTab(page, "Keys and members");
-      const [key, value] = [
-        page.getByLabel("Key", { exact: true }),
-        page.getByLabel("Value", { exact: true }),
-      ];
+      await showKeys(page);
+      const value = valueField(page);
       const choose = (shown: string) => page.locator(`[data-key="${quoted(shown)}"] button`).click();
       const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
       const waitForNotice = (text: RegExp) => page.locator(".said", { hasText: text }).waitFor();
@@ -200,27 +209,25 @@ browserTest(
       // A put of the unchanged value changes only the version.
       for (const shown of ["k\\x01", "k\\x5cx01", "b"]) {
         await choose(shown);
-        await press("Put");
-        await waitForNotice(new RegExp(`Put ${shown.replaceAll("\\", "\\\\")} at`));
+        await press("Save");
+        await waitForNotice(new RegExp(`Saved ${shown.replaceAll("\\", "\\\\")} at`));
         assert.deepEqual(await all(), before, shown);
       }
       await choose("k\\x01");
       await press("Get");
-      await waitForNotice(/^k\\x01 is “\\xff\\x00v”/);
+      await waitForNotice(/k\\x01 is unchanged/);
+      await expect(value).toHaveValue("\\xff\\x00v");
       await page.getByText("\\x01 is one byte.").waitFor();
 
       // Bytes that are not text can be edited within a text.
       await value.fill(`${await value.inputValue()}\\x02!`);
-      await press("Put");
-      await waitForNotice(/Put k\\x01 at/);
+      await press("Save");
+      await waitForNotice(/Saved k\\x01 at/);
       assert.equal((await all())["k\x01"], "\xff\0v\x02!");
 
-      // Another key, chosen or typed, does not get the value of the previous one.
-      await key.fill("new");
-      await expect(value).toHaveValue("");
-      await value.fill("\\x41");
-      await press("Put");
-      await waitForNotice(/Put new at/);
+      await typeNewKey(page, "new", "\\x41");
+      await press("Save");
+      await waitForNotice(/Saved new at/);
       assert.equal((await all())["new"], "\\x41", "a typed value is taken literally");
 
       // The value follows its key, so that a put does not restore an old one.
@@ -284,7 +291,10 @@ async function checkPanes(page: Page): Promise<void> {
   for (const [turn, [colorScheme, width]] of ([["light", 1440], ["dark", 390]] as const).entries()) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width, height: 900 });
-    if (width < 800) await page.locator("nav.tabs button").last().click();
+    if (width < 800) await page.locator("nav.tabs button").nth(2).click();
+    await page.locator(".said").waitFor();
+    await assertAccessible(page, `${colorScheme} ${width} keys`);
+    await (width < 800 ? page.locator("nav.tabs button") : page.getByRole("tab")).last().click();
     const panes = page.getByRole("complementary").locator(".seg button");
     await panes.first().waitFor();
     for (const pane of (await panes.all()).filter((_, at) => IS_LONG_FORM || at % 2 !== turn)) {

@@ -94,15 +94,25 @@ export async function untilWhole(page: Page, count: number): Promise<void> {
   await page.locator("[data-member]").nth(count).waitFor({ state: "detached" });
 }
 
-/** Through the Keys panel, which every live view has. */
+export const keyEditor = (page: Page) => page.getByRole("region", { name: "Key editor" });
+export const valueField = (page: Page) => keyEditor(page).getByLabel("Value", { exact: true });
+export const pressInEditor = (page: Page, name: string) =>
+  keyEditor(page).getByRole("button", { name, exact: true }).click();
+
+/** By the switch, or by a phone's tab. */
+export const showKeys = (page: Page) => page.getByRole("button", { name: "Keys", exact: true }).click();
+
+export async function typeNewKey(page: Page, key: string, value: string): Promise<void> {
+  await showKeys(page);
+  await page.getByRole("button", { name: "New key" }).click();
+  await keyEditor(page).getByLabel("Key", { exact: true }).fill(key);
+  await valueField(page).fill(value);
+}
+
+/** Through the editor, which every live view has. */
 export async function putKey(page: Page, key: string): Promise<void> {
-  await page.getByRole("tab", { name: "Keys and members" }).click();
-  const pane = page.locator("#attach-pane");
-  await pane.getByRole("button", { name: "Keys", exact: true }).click();
-  await pane.getByLabel("Key", { exact: true }).fill(key);
-  await pane.getByLabel("Value", { exact: true }).fill("v");
-  await pane.getByRole("button", { name: /^put/i }).click();
-  await page.getByRole("tab", { name: "What happened" }).click();
+  await typeNewKey(page, key, "v");
+  await pressInEditor(page, "Save");
   await page.getByRole("region", { name: "What happened" }).getByText(`You wrote ${key}=v`).waitFor();
 }
 

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { pageTest } from "../support/in_process.ts";
 import { accountOf, headlineOf } from "../support/page_parts.ts";
-import { connect, untilWhole } from "./attach_steps.ts";
+import { connect, pressInEditor, typeNewKey, untilWhole } from "./attach_steps.ts";
 import { MockMembers } from "./mock_members.ts";
 
 async function attach(page: Page, url: string): Promise<MockMembers> {
@@ -37,7 +37,7 @@ pageTest(
 
     await page.locator("header").getByText("2 responding, with none to spare").waitFor();
     assert.equal(await page.locator("header .pip.up").count(), 2);
-    await page.getByRole("tab", { name: "Keys and members" }).click();
+    await page.getByRole("tab", { name: "Members" }).click();
     assert.equal(await labels.count(), 2);
   },
 );
@@ -91,10 +91,13 @@ pageTest("a real log has a snapshot only where its member reports one", "blank",
   await page.getByRole("region", { name: "Entry 40" }).getByText("name=alice").waitFor();
 });
 
+const txnOn = (key) => ({ ...cell(10, 2, "txn"), details: { kind: "txn", key } });
+
 for (
-  const [fate, successor, sentence] of [
-    ["lost", cell(10, 3, "no-op"), /Your write k=v was lost/],
-    ["committed", cell(10, 2, "k=v"), /Your write k=v was committed after all, as entry 10/],
+  const [fate, successor, stored, sentence] of [
+    ["lost", cell(10, 3, "no-op"), "old", /Your write k=v was lost/],
+    ["committed", txnOn("k"), "v", /Your write k=v was committed after all, as entry 10/],
+    ["neither, if its comparison has failed,", txnOn("k"), "old", null],
   ]
 ) {
   pageTest(
@@ -105,22 +108,20 @@ for (
       const before = cell(9, 2, "k=v");
       report(members, [1, 2, 3], [before]);
       members.onPut = async () => {
-        report(members, [1], [before, cell(10, 2, "put", "disk")]);
+        report(members, [1], [before, cell(10, 2, "txn", "disk")]);
         return Response.json({ message: "etcdserver: request timed out", code: 14 }, { status: 503 });
       };
-      await page.getByRole("tab", { name: "Keys and members" }).click();
-      const pane = page.locator("#attach-pane");
-      await pane.getByLabel("Key", { exact: true }).fill("k");
-      await pane.getByLabel("Value", { exact: true }).fill("v");
-      await pane.getByRole("button", { name: /^put/i }).click();
-      await page.getByRole("tab", { name: "What happened" }).click();
+      await typeNewKey(page, "k", "v");
+      await pressInEditor(page, "Save");
       await accountOf(page).getByText(/did not confirm your write k=v/).waitFor();
       await members.polled();
       assert.equal(await accountOf(page).getByText(/Your write/).count(), 0);
 
+      members.answers.set("/v3/kv/range", { kvs: [{ key: btoa("k"), value: btoa(stored) }] });
       report(members, [2, 3], [before, successor]);
 
-      await accountOf(page).getByText(sentence).waitFor();
+      await members.polled();
+      assert.equal(await accountOf(page).getByText(sentence ?? /Your write/).count(), sentence ? 1 : 0);
     },
   );
 }
@@ -134,25 +135,20 @@ pageTest("without a leader, no member is out of touch with the leader", "blank",
   await page.getByText("1 of 3; it takes 2.").waitFor();
 });
 
-pageTest("the requests of the Keys panel are chapters", "blank", async ({ page, url }) => {
+pageTest("the requests of the editor are chapters", "blank", async ({ page, url }) => {
   const members = await attach(page, url);
+  await typeNewKey(page, "k", "v");
   for (
     const [verb, chapter, answer = {}] of [
-      [/^put/i, /You wrote k=v through n1/],
-      [/^delete/i, /You deleted k through n1/, { deleted: "1" }],
-      [/^delete/i, /You asked n1 to delete k, but there was no such key/],
-      [/^get/i, /You read k from n1: there is no such key/],
-      [/^get/i, /You read k from n1: it is empty/, { kvs: [{ key: btoa("k") }] }],
+      ["Save", /You wrote k=v through n1/],
+      ["Delete", /You deleted k through n1/],
+      ["Get", /You read k from n1: there is no such key/],
+      ["Get", /You read k from n1: it is empty/, { kvs: [{ key: btoa("k") }] }],
     ]
   ) {
-    members.answers.set("/v3/kv/deleterange", answer).set("/v3/kv/range", answer);
-    await page.getByRole("tab", { name: "Keys and members" }).click();
-    const pane = page.locator("#attach-pane");
-    await pane.getByLabel("Key", { exact: true }).fill("k");
-    await pane.getByLabel("Value", { exact: true }).fill("v");
+    members.answers.set("/v3/kv/range", answer);
 
-    await pane.getByRole("button", { name: verb }).click();
-    await page.getByRole("tab", { name: "What happened" }).click();
+    await pressInEditor(page, verb);
 
     await accountOf(page).getByRole("button", { name: chapter }).waitFor();
   }

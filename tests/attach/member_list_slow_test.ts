@@ -104,7 +104,7 @@ pageTest("the list is kept while only a member that is behind answers", "blank",
 
 pageTest("an address that answers for no listed member is labelled so", "blank", async ({ page, url }) => {
   const members = await attach(page, url, 3);
-  await page.getByRole("tab", { name: "Keys and members" }).click();
+  await page.getByRole("tab", { name: "Members" }).click();
   await page.getByRole("complementary").getByRole("button", { name: "Members", exact: true }).click();
 
   members.listed = [1, 2];
@@ -115,7 +115,7 @@ pageTest("an address that answers for no listed member is labelled so", "blank",
 
 pageTest("the list stays current while the chosen member is down", "blank", async ({ page, url }) => {
   const members = await attach(page, url, 3);
-  await page.getByRole("tab", { name: "Keys and members" }).click();
+  await page.getByRole("tab", { name: "Members" }).click();
   await page.locator("#attach-pane select").selectOption("http://127.0.0.1:3");
 
   members.stopped.add(3);
@@ -127,7 +127,7 @@ pageTest("the list stays current while the chosen member is down", "blank", asyn
 
 pageTest("health and alarms are shown without a request of /health", "blank", async ({ page, url }) => {
   const members = await attach(page, url, 1);
-  await page.getByRole("tab", { name: "Keys and members" }).click();
+  await page.getByRole("tab", { name: "Members" }).click();
   await page.getByRole("complementary").getByRole("button", { name: "Members", exact: true }).click();
   await page.getByText("healthy", { exact: true }).first().waitFor();
 

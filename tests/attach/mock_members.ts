@@ -36,7 +36,7 @@ export class MockMembers {
   readonly faults = new Map<number, object>();
   /** What the gateway returns beside the header, or instead of all, by path. */
   readonly answers = new Map<string, object | (() => Response)>();
-  /** Handles puts instead of the default immediate success. */
+  /** Handles puts and transactions instead of the default immediate success. */
   onPut: (() => Promise<Response>) | null = null;
   /** The refusal of every request without a token, as in etcd 3.5. */
   needsLogin: object | null = null;
@@ -51,7 +51,7 @@ export class MockMembers {
     this.#page.tab.onFetch = (address, init) => {
       const { port, pathname } = new URL(address);
       this.requests.push(`${port} ${pathname}`);
-      if (pathname === "/v3/kv/put" && this.onPut) return this.onPut();
+      if (["/v3/kv/put", "/v3/kv/txn"].includes(pathname) && this.onPut) return this.onPut();
       const isOpen = !pathname.startsWith("/v3/") || pathname.includes("/auth/") ||
         init?.headers?.authorization;
       if (this.needsLogin && !isOpen && !this.stopped.has(+port)) {
@@ -122,6 +122,8 @@ export class MockMembers {
         return Response.json({ "raft.status": { id: this.#idAt(number).toString(16) } });
       case "/v3/auth/authenticate":
         return Response.json({ header, token: "token", ...answer });
+      case "/v3/kv/txn":
+        return Response.json({ header, succeeded: true, ...answer });
       case "/v3/watch":
         return new Response(new ReadableStream());
       case "/v3/maintenance/status":

@@ -13,7 +13,7 @@ import { browserTest } from "../support/browser.ts";
 import { enableAuth, ROOT_LOGIN, writes } from "./terminal.ts";
 import { findProgram } from "../support/programs.ts";
 import { callMember } from "#workers/tools/local_cluster/client/member_calls.ts";
-import { row, untilWhole } from "../attach/attach_steps.ts";
+import { row, showKeys, untilWhole } from "../attach/attach_steps.ts";
 import { accountOf, headlineOf, openTab } from "../support/page_parts.ts";
 import { expect } from "../support/shown.ts";
 
@@ -128,7 +128,7 @@ if (findProgram("etcd") !== null) {
       const { clientUrl } = operator.cluster.member("infra1");
       assert.equal((await fetch(`${clientUrl}/v3/kv/range`, { method: "POST" })).status, 404);
       await untilWhole(page, 2);
-      await openTab(page, "Keys and members");
+      await showKeys(page);
       const put = (value: string) =>
         eventually(
           "a put",
@@ -141,6 +141,15 @@ if (findProgram("etcd") !== null) {
         await row(page, "k").getByText(value).waitFor();
       }
 
+      // "Write x" keeps the key's lease too.
+      const x = { key: btoa("x") };
+      await callMember(clientUrl, "/v3/lease/grant", { ID: "7", TTL: 600 });
+      await callMember(clientUrl, "/v3/kv/put", { ...x, value: btoa("old"), lease: "7" });
+      await page.locator("[data-tool=write]").click();
+      await accountOf(page).getByText("You wrote x=1").waitFor();
+      assert.equal((await callMember(clientUrl, "/v3/kv/range", x)).kvs[0].lease, "7");
+
+      await openTab(page, "Members");
       await page.getByRole("button", { name: "Members", exact: true }).click();
       await page.getByRole("combobox", { name: "Site" }).selectOption("B");
       await page.getByRole("button", { name: "Add", exact: true }).click();

@@ -13,5 +13,5 @@ export const quorumOf = (page: Page): Locator => page.locator("header .quorum .w
 /** The page's notice, and the errors that stand in place of a part. */
 export const alertsOf = (page: Page): Locator => page.locator("[data-notice], [role=alert]");
 export const alertWith = (page: Page, text: string): Locator => alertsOf(page).filter({ hasText: text });
-export const openTab = (page: Page, name: "What happened" | "Keys and members"): Promise<void> =>
+export const openTab = (page: Page, name: "What happened" | "Members"): Promise<void> =>
   page.getByRole("tab", { name }).click();

@@ -14,7 +14,7 @@ import { campaignersIn, hasSteadyHeartbeats, keepsLeading } from "../facts/outlo
 const OBSERVATIONS = [
   ...["silent", "back", "added", "addedLearner", "started", "promoted", "removed", "found", "noLeader"],
   ...["handedOver", "needsLogin", "wrote", "writeFailed", "read", "readFailed", "deleted", "deleteFailed"],
-  ...["writeLost", "writeCommitted", "tookPart", "deletedNothing", "startedOver"],
+  ...["writeLost", "writeCommitted", "tookPart", "startedOver"],
   ...["foundCuts", "delayed", "undelayed"],
 ];
 

@@ -58,7 +58,7 @@ const SOURCES: readonly Source[] = [{
   scheme: "http",
   open: (page, url, { voters }) => async (title) => {
     await connect(page, url, voters.map(({ clientUrl }) => clientUrl));
-    await openTab(page, "Keys and members");
+    await openTab(page, "Members");
     const steps = await procedureOnPage(page, title);
     await page.goto("about:blank");
     return steps;

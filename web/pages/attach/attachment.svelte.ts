@@ -18,8 +18,8 @@ import type { Json, RequestResult } from "./connection/gateway.ts";
 import { type FaultStatus, isExplained } from "./local/injected_faults.ts";
 import { tracedFaults } from "./local/traced_faults.ts";
 import { KnownHistory } from "./connection/known_history.ts";
-import { KeyEditor } from "./editors/key_editor.svelte.ts";
-import { LeaseEditor } from "./editors/lease_editor.svelte.ts";
+import { KeyForm, type SendKeyRequest } from "./editors/key_form.svelte.ts";
+import { KeyList } from "./editors/key_list.svelte.ts";
 import { mergedRates, type Rate } from "./connection/link_rates.ts";
 import type { LocalControl } from "./local/local_control.svelte.ts";
 import { endpointsNamedBy, membersSeenAt, rememberCluster } from "./connection/known_members.ts";
@@ -36,9 +36,15 @@ import {
   standingOf,
 } from "./connection/attached_nodes.ts";
 import { type EventEntry, nodeNameOf, type ObservedEvent, type TimedCuts } from "./events/observed_events.ts";
-import { FollowedWrite, type TracedLog } from "./events/followed_write.ts";
+import { FollowedWrite, type TracedLog, type WriteVerdict } from "./events/followed_write.ts";
 import { captionOf, type KeyRequest, requestEvent, verdictEvent } from "./events/request_events.ts";
-import { decimalOf, type HexId, type ListedMember, readMembers } from "./connection/responses.ts";
+import {
+  decimalOf,
+  type HexId,
+  type ListedMember,
+  readKeyPage,
+  readMembers,
+} from "./connection/responses.ts";
 import type { Ballot } from "./connection/trace_watch.svelte.ts";
 import { EventSequencer } from "./events/event_sequencer.ts";
 import { type AlignedReport, isTrace, type Report, ReportAligner } from "./connection/report_aligner.ts";
@@ -53,8 +59,9 @@ const DIRECT: BaseOf = () => undefined;
 const ACCESS_PROBE = { key: btoa("health"), serializable: true, count_only: true };
 
 export class Attachment {
-  readonly keys: KeyEditor;
-  readonly leases: LeaseEditor;
+  readonly keys = new KeyList();
+  /** The key in the editor. Its text outlasts a look at the log, and a login. */
+  keyForm: KeyForm | null = $state.raw(null);
   endpoints: readonly EndpointWatch[] = $state.raw([]);
   /** Null until the list was requested once; empty when no member returned it. */
   members: readonly ListedMember[] | null = $state.raw(null);
@@ -76,9 +83,9 @@ export class Attachment {
    */
   chosen: Endpoint | null = $state(null);
   /**
-   * The selected side pane. While it is null, the page shows the advice if there is any, or else the keys.
+   * The selected side pane. While it is null, the page shows the advice if there is any, or else the members.
    */
-  pane: "keys" | "leases" | "members" | "duties" | null = $state(null);
+  pane: "members" | "duties" | null = $state(null);
   /** The newest replies that held at one moment. Every sentence about the present rests on them. */
   #replies: readonly Reading[] = $state.raw([]);
   readonly adviser: Adviser = new Adviser(() =>
@@ -159,11 +166,6 @@ export class Attachment {
   readonly #followedWrites = new Map<FollowedWrite, KeyRequest>();
   readonly #aligner = new ReportAligner();
 
-  constructor() {
-    this.keys = new KeyEditor();
-    this.leases = new LeaseEditor();
-  }
-
   /**
    * Starts polling these endpoints.
    * @param login the user for the requests, where the cluster has users.
@@ -183,7 +185,6 @@ export class Attachment {
     void this.#tick(signal);
     void this.adviser.follow((endpoint, path) => this.#askAt(endpoint, path), signal);
     this.keys.follow(() => this.source?.gateway ?? null, signal);
-    this.leases.follow(() => this.source?.gateway ?? null, signal);
   }
 
   /**
@@ -212,7 +213,9 @@ export class Attachment {
 
   /** Attaches to the same cluster again, as this user. */
   logIn(login: Login): void {
+    const { keyForm } = this;
     this.#reconnect(login, this.own);
+    this.keyForm = keyForm;
   }
 
   /** Forgets all that the page has seen, and polls the same addresses. */
@@ -241,12 +244,28 @@ export class Attachment {
     this.chosen = null;
     this.pane = null;
     this.keys.clear();
-    this.leases.clear();
+    this.keyForm = null;
   }
 
   /** Polls one more address. */
   alsoAsk(endpoint: Endpoint): void {
     this.#startPolling(endpoint, { isNamed: true });
+  }
+
+  /** The name of the member that keys are read from; empty while there is none. */
+  get sourceName(): string {
+    return this.source?.status ? nodeNameOf(this.nodes, this.source.status.header.memberId) : "";
+  }
+
+  /** Opens an empty editor. */
+  newKeyForm(): KeyForm {
+    const send: SendKeyRequest = (what, body) => {
+      const isConditional = what.verb !== "get", name = this.sourceName;
+      const ask = () => this.#request(isConditional ? "/v3/kv/txn" : "/v3/kv/range", body);
+      return name === "" ? ask() : this.noted({ ...what, name, isConditional }, ask);
+    };
+    this.keyForm = new KeyForm(send);
+    return this.keyForm;
   }
 
   /** Sends the visitor's request, and adds its outcome to the events. */
@@ -258,10 +277,10 @@ export class Attachment {
     // After the caller has dated the response, so that the chapter opens on the outcome, and not on the wait.
     setTimeout(() => {
       const event = requestEvent(request, answer);
-      this.#note(event);
+      if (event !== null) this.#note(event);
       if (write === null) return;
       write.look(this.#tracedLogs);
-      if (["wrote", "deleted", "deletedNothing"].includes(event.kind)) this.#followedWrites.delete(write);
+      if (event === null || ["wrote", "deleted"].includes(event.kind)) this.#followedWrites.delete(write);
       else write.fail();
     });
     return answer;
@@ -275,11 +294,20 @@ export class Attachment {
     for (const [write, request] of this.#followedWrites) {
       write.look(this.#tracedLogs);
       const { verdict } = write;
-      if (verdict !== null) this.#note(verdictEvent(request, verdict));
+      if (verdict !== null) void this.#noteVerdict(request, verdict);
       if (verdict !== null || this.#followedWrites.size > FOLLOWED_WRITES_MAX) {
         this.#followedWrites.delete(write);
       }
     }
+  }
+
+  async #noteVerdict(request: KeyRequest, verdict: WriteVerdict): Promise<void> {
+    // A log shows neither a transaction's value nor whether its comparison held. The key does.
+    if (request.isConditional && verdict.fate === "committed") {
+      const read = await this.#request("/v3/kv/range", { key: request.key });
+      if (read.kind !== "ok" || readKeyPage(read.value)?.rows[0]?.value !== request.value) return;
+    }
+    this.#note(verdictEvent(request, verdict));
   }
 
   #note(what: ObservedEvent): void {
@@ -292,24 +320,27 @@ export class Attachment {
   }
 
   addMember(peerUrl: string, isLearner: boolean): Promise<RequestResult<Json>> {
-    return this.#request("/v3/cluster/member/add", {
+    return this.#changeMembers("/v3/cluster/member/add", {
       peerURLs: [peerUrl],
       ...(isLearner ? { isLearner } : {}),
     });
   }
 
   removeMember(id: HexId): Promise<RequestResult<Json>> {
-    return this.#request("/v3/cluster/member/remove", { ID: decimalOf(id) });
+    return this.#changeMembers("/v3/cluster/member/remove", { ID: decimalOf(id) });
   }
 
   promoteMember(id: HexId): Promise<RequestResult<Json>> {
-    return this.#request("/v3/cluster/member/promote", { ID: decimalOf(id) });
+    return this.#changeMembers("/v3/cluster/member/promote", { ID: decimalOf(id) });
   }
 
   async #request(path: string, body: Json): Promise<RequestResult<Json>> {
-    const { source } = this;
-    if (source === null) return { kind: "silent", why: "unreachable" };
-    const asked = await source.gateway.ask(path, body, REQUEST_TIMEOUT_MS);
+    return await this.source?.gateway.ask(path, body, REQUEST_TIMEOUT_MS) ??
+      { kind: "silent", why: "unreachable" };
+  }
+
+  async #changeMembers(path: string, body: Json): Promise<RequestResult<Json>> {
+    const asked = await this.#request(path, body);
     // The answer contains the members. Waiting for the next round would show the old list beside the new
     // notice.
     if (asked.kind === "ok") this.#updateMembers(readMembers(asked.value));
@@ -572,7 +603,7 @@ export class Attachment {
   }
 }
 
-/** A membership change takes effect only after the cluster has committed it. */
+/** A write or a membership change takes effect only after the cluster has committed it. */
 const REQUEST_TIMEOUT_MS = 8_000;
 /** For its hash, a member reads its whole database. */
 const HASH_MS_MAX = 120_000;

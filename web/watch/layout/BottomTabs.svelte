@@ -9,7 +9,7 @@ const page = getPage();
 const { display, firstRun, panels } = getSession();
 const TABS = $derived(
   display.isReal
-    ? (["stage", "log", "keys"] as const)
+    ? (["stage", "log", "keys", "member"] as const)
     : lesson
       ? (["lesson", "stage", "log", "member", "time"] as const)
       : (["stage", "log", "member", "keys", "time"] as const),
@@ -27,8 +27,9 @@ const current = $derived(panels.phoneTab === "lesson" && !lesson ? "stage" : pan
         firstRun.touched();
         panels.showPhoneTab(name);
       }}>
-      <span class="dot centered"><Icon name={name === "time" ? "timer" : name} size={20} /></span>{page.text
-        .phone.tabs[name]}
+      <span class="dot centered">
+        <Icon name={name === "time" ? "timer" : name} size={20} />
+      </span>{display.isReal && name === "member" ? page.text.watch.details : page.text.phone.tabs[name]}
     </button>
   {/each}
 </nav>

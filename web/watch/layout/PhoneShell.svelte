@@ -213,7 +213,9 @@ const primary = $derived.by(() => {
         <LogMatrix compact showsCounts><LogCard compact /></LogMatrix>
       </Boundary>
     {:else if source}
-      <Boundary>{@render source.panel()}</Boundary>
+      <Boundary>
+        {#if tab === "keys"}{@render source.keys()}{:else}{@render source.panel()}{/if}
+      </Boundary>
     {:else if tab === "member" && member}
       <h2 class="title">{member.name}</h2>
       <div class="verbs">

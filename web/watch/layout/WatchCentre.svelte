@@ -26,12 +26,15 @@ const LABELLED_HEIGHT_MIN = 440;
 /** Below this, as on a phone in landscape, a stacked stage would push the buttons out of view. */
 const STACKED_HEIGHT_MIN = 340;
 const TIMING_HEIGHT = 420;
+const KEYS_HEIGHT = 480;
+const SWITCH_HEIGHT = 36;
 
 const page = getPage();
 const { display, panels, stories } = getSession();
 const { ActionBar, FoldedColumn, Headline, LazyTiming, LegendButton, LogMatrix } = $derived(afterIntro.parts);
 const allControls = $derived(page.settings.allControls && !source);
 const hasTiming = $derived(panels.timingOpen && display.canSetTiming && !stories.current);
+const hasKeys = $derived(source !== undefined && panels.phoneTab === "keys");
 let width = $state(0);
 let height = $state(0);
 const isLow = $derived(height < LABELLED_HEIGHT_MIN);
@@ -44,6 +47,11 @@ const form = $derived.by((): StageForm => {
   if (hasDrawer && (isLow || isNarrow)) return "strip";
   if (isFlat) return "phone";
   return isNarrow ? "tablet" : "large";
+});
+const logHeight = $derived.by(() => {
+  if (hasKeys) return KEYS_HEIGHT;
+  if (hasTiming && isTall) return TIMING_HEIGHT;
+  return Math.max(196, 90 + display.members.length * 23) + (source ? SWITCH_HEIGHT : 0);
 });
 </script>
 
@@ -65,9 +73,7 @@ const form = $derived.by((): StageForm => {
       sited: siteViewFor(display.topology) !== null,
     },
   ]}
-  style:--log-height="{hasTiming && isTall
-    ? TIMING_HEIGHT
-    : Math.max(196, 90 + display.members.length * 23)}px"
+  style:--log-height="{logHeight}px"
   bind:offsetWidth={width}
   bind:offsetHeight={height}>
   {#if !isIntro && !stories.current}<div class="state">
@@ -75,7 +81,7 @@ const form = $derived.by((): StageForm => {
     </div>{/if}
   {#if !isIntro}<div class="legend-button"><LegendButton /></div>{/if}
   <Boundary>
-    <Stage {form} hasLog={!isIntro && !hasTiming}>
+    <Stage {form} hasLog={!isIntro && !hasTiming && !hasKeys}>
       {#snippet children(layout, box)}
         {#if isIntro}<FirstRun {layout} width={box.width} height={box.height} />
         {/if}
@@ -90,6 +96,7 @@ const form = $derived.by((): StageForm => {
     {#if !stories.current && !display.isOnlyWatched}<Boundary><ActionBar /></Boundary>{/if}
     <Boundary>
       {#if isFolded}<FoldedColumn {hasTiming}>{@render logOrTiming()}</FoldedColumn>
+      {:else if source}<div class="room region">{@render source.keys(logOrTiming)}</div>
       {:else}{@render logOrTiming()}{/if}
     </Boundary>
   {/if}
@@ -182,6 +189,7 @@ const form = $derived.by((): StageForm => {
 .centre > :global(.stage) {
   grid-area: stage;
 }
+.room,
 .centre > :global(.matrix) {
   grid-area: log;
   margin: 0 var(--s-6);

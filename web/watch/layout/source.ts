@@ -13,5 +13,7 @@ export interface Source {
   readonly footnote: Snippet;
   /** In the inspector's place. */
   readonly panel: Snippet;
+  /** In the log's place, with a switch between the two. A phone has a tab for each, and passes no log. */
+  readonly keys: Snippet<[log?: Snippet]>;
   readonly overStage: Snippet<[layout: RingLayout, taken: readonly Area[]]>;
 }

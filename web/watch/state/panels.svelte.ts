@@ -31,6 +31,7 @@ export class Panels {
   inspectorTab: PanelName = $state("raft");
   /** Text typed since the form for keys was opened to write, until its field takes the focus. */
   earlyKey: string | null = $state(null);
+  /** On a wide screen, a real cluster's keys take the log's place while this is "keys". */
   phoneTab: PhoneTab = $state("stage");
   /** The open drawers, in the order of their tabs. */
   drawers: readonly DrawerName[] = $state.raw([]);
@@ -89,9 +90,10 @@ export class Panels {
     this.phoneTab = "stage";
   }
 
-  showKeys(): void {
+  /** @param isReal a real cluster's keys are not in the inspector. */
+  showKeys(isReal = false): void {
     this.#firstRun.leave();
-    this.showInspector("keys");
+    if (!isReal) this.showInspector("keys");
     this.phoneTab = "keys";
     this.earlyKey = "";
   }

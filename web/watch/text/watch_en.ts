@@ -6,7 +6,7 @@ import { list, Word } from "./situation_en.ts";
 const side = (names: readonly string[]) => names.length > 3 ? `${Word(names.length)} members` : list(names);
 
 export const watchEn = {
-  details: "Keys and members",
+  details: "Members",
   column: "Beside the stage",
   account: "What happened",
   logs: "Logs",

@@ -6,7 +6,7 @@ import type { watchEn } from "./watch_en.ts";
 const side = (names: readonly string[]) => names.length > 3 ? `${names.length} 个成员` : `${list(names)} `;
 
 export const watchZh: typeof watchEn = {
-  details: "键与成员",
+  details: "成员",
   column: "侧栏",
   account: "发生了什么",
   logs: "日志",

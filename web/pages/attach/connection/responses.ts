@@ -63,8 +63,17 @@ export interface LeaseLeft {
   readonly id: HexId;
   /** Seconds; -1 when it has run out. */
   readonly ttl: number;
+  /** 0 if there is no such lease. */
   readonly grantedTtl: number;
-  readonly keyCount: number;
+  /** Null if the keys were not asked for. */
+  readonly keyCount: number | null;
+}
+
+export interface TxnOutcome {
+  readonly header: Header;
+  readonly succeeded: boolean;
+  /** What its first operation has read. */
+  readonly rows: readonly KeyRow[];
 }
 
 export interface KeyEvent {
@@ -118,6 +127,13 @@ export function readKeyPage(json: Json): KeyPage | null {
   const header = readHeader(json);
   if (header === null) return null;
   return { header, rows: asObjects(json["kvs"]).map(readRow), count: asNumber(json["count"]) };
+}
+
+export function readTxnOutcome(json: Json): TxnOutcome | null {
+  const header = readHeader(json);
+  const range = asObject(asObjects(json["responses"])[0]?.["response_range"]);
+  return header &&
+    { header, succeeded: json["succeeded"] === true, rows: asObjects(range?.["kvs"]).map(readRow) };
 }
 
 /** /v3/lease/leases */

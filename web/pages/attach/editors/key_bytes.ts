@@ -1,7 +1,7 @@
 // Converts between etcd's base64 and text that a reader can read and type.
 
-import { base64Encode } from "@bufbuild/protobuf/wire";
-import { utf8 } from "#core/base/bytes.ts";
+import { base64Decode, base64Encode } from "@bufbuild/protobuf/wire";
+import { compareBytes, utf8 } from "#core/base/bytes.ts";
 import { escapedByte } from "#core/base/shell_word.ts";
 import { beginning, bytesOfKeyText, keyText, valueText } from "#core/base/printed_key.ts";
 import { prefixEnd as prefixEndBytes } from "#core/member/kv/requests.ts";
@@ -34,9 +34,20 @@ export function prefixStart(prefix: string): string {
   return prefix === "" ? btoa("\0") : encodeKey(prefix);
 }
 
-export function bytesOf(base64: string): Uint8Array {
+/** Byte by byte, as etcd sorts. */
+export function compareKeys(a: string, b: string): number {
+  return compareBytes(bytesOf(a), bytesOf(b));
+}
+
+/** A copy of the first bytes, in base64. A slice would keep the whole string in memory. */
+export function firstBytes(base64: string, count: number): string {
+  return base64Encode(bytesOf(base64, count));
+}
+
+/** Decodes little more than `countMax` bytes. */
+export function bytesOf(base64: string, countMax = Infinity): Uint8Array {
   try {
-    return Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+    return base64Decode(base64.slice(0, 4 * Math.ceil(countMax / 3)));
   } catch {
     return new Uint8Array(0);
   }
@@ -50,6 +61,6 @@ function distinctText(key: Uint8Array): string {
 }
 
 function shown(base64: string, lengthMax: number, decode: (bytes: Uint8Array) => string): string {
-  const bytes = bytesOf(base64);
+  const bytes = bytesOf(base64, lengthMax + 1);
   return bytes.length <= lengthMax ? decode(bytes) : `${decode(beginning(bytes, lengthMax))}…`;
 }

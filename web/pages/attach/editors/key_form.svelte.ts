@@ -1,80 +1,150 @@
-// The content of the form in the keys pane, as bytes. A value that was read from a key, or written to it,
-// belongs to that key. It leaves the form together with the key, so that a put never writes another key's
-// value.
+// One key in the editor. Each write is a transaction on the revision that the reader has seen, so it neither
+// overwrites an unseen change nor brings back a key that is gone, and it keeps the key's lease.
 
 import { base64Encode } from "@bufbuild/protobuf/wire";
-import { isPlainText } from "#core/base/printed_key.ts";
-import { bytesOf, encodeKey, shownKey, shownValue } from "./key_bytes.ts";
-import type { KeyRow } from "../connection/responses.ts";
+import type { Json, NoResponse, Refused, RequestResult } from "../connection/gateway.ts";
+import { type KeyRow, readKeyPage, readTxnOutcome } from "../connection/responses.ts";
+import { bytesOf, encodeKey, shownKey } from "./key_bytes.ts";
+import { AS_TYPED, type Notation, textOfValue, valueOfText } from "./value_text.ts";
 
-/** Longest value, in characters, that a form field receives. */
-export const VALUE_LENGTH_MAX = 100_000;
 const BYTE = /\\x[0-9a-f]{2}/i;
+
+/** Sends a request for a key, and lists it in "What happened". Keys and values are base64. */
+export type SendKeyRequest = (
+  what: { readonly verb: "get" | "put" | "delete"; readonly key: string; readonly value?: string },
+  body: Json,
+) => Promise<RequestResult<Json>>;
+
+export type Outcome =
+  | { readonly kind: "waiting" | "needKey" | "notJson" | "missing" | "deleted" }
+  | { readonly kind: "saved" | "got"; readonly revision: number }
+  | { readonly kind: "failed"; readonly error: Refused | NoResponse }
+  /** The key is not as the reader saw it. `present` is null if it is gone. */
+  | { readonly kind: "conflict"; readonly verb: "put" | "delete"; readonly present: KeyRow | null };
 
 export class KeyForm {
   /** As keys are shown: \x01 is one byte. */
   key = $state("");
-  value = $state("");
-  /** The key has a value that is too long for the field. */
-  isValueLeftOut = $state(false);
-  /** The value is not plain text: the field shows it escaped, like a key. */
-  #isBytes = $state(false);
-  /** The revision at which the key had this value; null for a typed value that is not written yet. */
-  #revision: number | null = null;
+  text = $state("");
+  notation: Notation = $state.raw(AS_TYPED);
+  /** The version that the text is based on; null for a new key. */
+  seen: KeyRow | null = $state.raw(null);
+  outcome: Outcome | null = $state.raw(null);
+  #seenText = "";
+  readonly #send: SendKeyRequest;
+
+  constructor(send: SendKeyRequest) {
+    this.#send = send;
+  }
 
   /** The key in base64; empty when there is none. */
   get keyBytes(): string {
-    return encodeKey(this.key);
-  }
-
-  /** The value in base64; null when it is too long for the field. */
-  get valueBytes(): string | null {
-    if (this.isValueLeftOut) return null;
-    return this.#isBytes ? encodeKey(this.value) : base64Encode(new TextEncoder().encode(this.value));
+    return this.seen?.key ?? encodeKey(this.key);
   }
 
   /** An escaped byte (\x01) from a field in which it is read as one byte; null when there is none. */
   get byteExample(): string | null {
-    return BYTE.exec(this.#isBytes ? `${this.key} ${this.value}` : this.key)?.[0] ?? null;
+    return BYTE.exec(this.notation.kind === "bytes" ? `${this.key} ${this.text}` : this.key)?.[0] ?? null;
   }
 
-  /** @param hasValue whether the row was read with its value. */
-  choose(row: KeyRow, hasValue: boolean): void {
+  /** Replaces the text with this version's. */
+  show(row: KeyRow): void {
+    const { text, notation } = textOfValue(bytesOf(row.value));
     this.key = shownKey(row.key, Infinity);
-    this.#loadValue(row, hasValue);
+    this.seen = row;
+    this.text = this.#seenText = text;
+    this.notation = notation;
+    this.outcome = null;
   }
 
-  typeKey(text: string): void {
-    this.key = text;
-    if (this.#revision !== null) this.typeValue("");
-  }
-
-  typeValue(text: string): void {
-    this.value = text;
-    this.#revision = null;
-    this.isValueLeftOut = false;
-    if (text === "") this.#isBytes = false;
-  }
-
-  /** The form's value was written to the key at this revision. */
-  written(revision: number): void {
-    this.#revision = revision;
-  }
-
-  /** Takes a newer value of the key from the cluster, unless the reader is typing another one. */
+  /** Takes a newer version from the list, unless the reader has changed the text or has a question to answer. */
   follow(rows: readonly KeyRow[]): void {
-    if (this.#revision === null) return;
-    const key = this.keyBytes;
-    const row = rows.find((one) => one.key === key);
-    if (row !== undefined && row.modRevision > this.#revision) this.#loadValue(row, true);
+    const { seen, outcome } = this;
+    const row = rows.find(({ key }) => key === seen?.key);
+    const isIdle = this.text === this.#seenText && outcome?.kind !== "waiting" &&
+      outcome?.kind !== "conflict";
+    if (isIdle && row !== undefined && row.modRevision > seen!.modRevision) this.show(row);
   }
 
-  #loadValue(row: KeyRow, hasValue: boolean): void {
-    const isShort = hasValue && row.value.length < 2 * VALUE_LENGTH_MAX;
-    const text = isShort ? shownValue(row.value, Infinity) : "";
-    this.isValueLeftOut = !isShort || text.length > VALUE_LENGTH_MAX;
-    this.value = this.isValueLeftOut ? "" : text;
-    this.#isBytes = !this.isValueLeftOut && !isPlainText(bytesOf(row.value));
-    this.#revision = row.modRevision;
+  async get(): Promise<void> {
+    const key = this.keyBytes;
+    const page = await this.#ask(() => this.#send({ verb: "get", key }, { key }), readKeyPage);
+    if (page === null) return;
+    const [present] = page.rows;
+    if (present === undefined) {
+      this.outcome = { kind: "missing" };
+      return;
+    }
+    if (this.text === this.#seenText) this.show(present);
+    this.outcome = present.modRevision === this.seen?.modRevision
+      ? { kind: "got", revision: present.modRevision }
+      : { kind: "conflict", verb: "put", present };
+  }
+
+  /** @param over the version to replace; null to create the key. */
+  async save(over = this.seen): Promise<void> {
+    const { keyBytes: key, text } = this;
+    const bytes = valueOfText(text, this.notation);
+    if (bytes === null) {
+      this.outcome = { kind: "notJson" };
+      return;
+    }
+    const value = base64Encode(bytes);
+    const put = { request_put: { key, value, ignore_lease: over !== null } };
+    const revision = await this.#write({ verb: "put", key, value }, over, put);
+    if (revision === null) return;
+    this.seen = {
+      key,
+      value,
+      modRevision: revision,
+      version: (over?.version ?? 0) + 1,
+      lease: over?.lease ?? null,
+    };
+    this.#seenText = text;
+    this.outcome = { kind: "saved", revision };
+  }
+
+  saveAsTyped(): Promise<void> {
+    this.notation = AS_TYPED;
+    return this.save();
+  }
+
+  async delete(over = this.seen): Promise<void> {
+    const key = this.keyBytes;
+    const revision = await this.#write({ verb: "delete", key }, over, { request_delete_range: { key } });
+    if (revision !== null) this.outcome = { kind: "deleted" };
+  }
+
+  /** @returns the revision of the write; null if `outcome` says why there is none. */
+  async #write(
+    what: Parameters<SendKeyRequest>[0] & { readonly verb: "put" | "delete" },
+    over: KeyRow | null,
+    operation: Json,
+  ): Promise<number | null> {
+    const { key, verb } = what;
+    // A key that does not exist has revision 0.
+    const compare = [{ key, target: "MOD", result: "EQUAL", mod_revision: String(over?.modRevision ?? 0) }];
+    const txn = { compare, success: [operation], failure: [{ request_range: { key } }] };
+    const result = await this.#ask(() => this.#send(what, txn), readTxnOutcome);
+    if (result?.succeeded === false) {
+      this.outcome = { kind: "conflict", verb, present: result.rows[0] ?? null };
+    }
+    return result?.succeeded ? result.header.revision : null;
+  }
+
+  /** One request at a time: the second half of a double click would conflict with the first. */
+  async #ask<T>(send: () => Promise<RequestResult<Json>>, read: (json: Json) => T | null): Promise<T | null> {
+    if (this.outcome?.kind === "waiting") return null;
+    this.outcome = { kind: this.key === "" ? "needKey" : "waiting" };
+    if (this.key === "") return null;
+    const answer = await send();
+    const result = answer.kind === "ok" ? read(answer.value) : null;
+    if (result === null) {
+      this.outcome = {
+        kind: "failed",
+        error: answer.kind === "ok" ? { kind: "silent", why: "foreign" } : answer,
+      };
+    }
+    return result;
   }
 }

@@ -87,11 +87,13 @@ export class FollowedWrite {
 
   #isShown({ label, details }: LogCell): boolean {
     const own = this.#caption;
-    return label === own.label && (!details || JSON.stringify(details) === JSON.stringify(own.details));
+    if (label !== own.label) return false;
+    return details ? JSON.stringify(details) === JSON.stringify(own.details) : label !== "txn";
   }
 
-  #isWithheld({ label }: LogCell): boolean {
-    return label === (this.#caption.details?.kind === "delete" ? "del" : "put");
+  #isWithheld({ label, details }: LogCell): boolean {
+    if (this.#caption.details?.kind === "txn") return label === "txn" && !details;
+    return label === "put";
   }
 }
 

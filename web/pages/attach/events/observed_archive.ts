@@ -20,7 +20,6 @@ const ABOUT_REQUESTS: readonly ObservedEvent["kind"][] = [
   "read",
   "readFailed",
   "deleted",
-  "deletedNothing",
   "deleteFailed",
 ];
 

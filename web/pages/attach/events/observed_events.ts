@@ -30,7 +30,6 @@ export type ObservedEvent =
       | "read"
       | "readFailed"
       | "deleted"
-      | "deletedNothing"
       | "deleteFailed";
     readonly name: string;
     readonly words: readonly string[];

@@ -4,7 +4,7 @@ import { shortText } from "#core/member/clients/request_facts.ts";
 import { deleteRangeRequest, putRequest } from "#core/member/kv/requests.ts";
 import { type EntryCaption, requestCaption } from "#core/member/facts/entry_labels.ts";
 import type { Json, RequestResult } from "../connection/gateway.ts";
-import { readHeader, readKeyPage } from "../connection/responses.ts";
+import { readHeader, readKeyPage, readTxnOutcome } from "../connection/responses.ts";
 import { bytesOf, shownKey } from "../editors/key_bytes.ts";
 import type { WriteVerdict } from "./followed_write.ts";
 import type { ObservedEvent } from "./observed_events.ts";
@@ -22,19 +22,19 @@ export interface KeyRequest {
   /** Base64, like the value. */
   readonly key: string;
   readonly value?: string | null;
+  /** A write in a transaction, which changes nothing if its comparison fails. */
+  readonly isConditional?: boolean;
 }
 
-export function requestEvent(request: KeyRequest, answer: RequestResult<Json>): ObservedEvent {
+/** Null for a transaction that has changed nothing: the editor says why. */
+export function requestEvent(request: KeyRequest, answer: RequestResult<Json>): ObservedEvent | null {
   const { verb, name } = request;
   const [done, failed] = EVENT_KINDS[verb];
   const what = subjectOf(request);
   if (answer.kind !== "ok" || readHeader(answer.value) === null) {
     return { kind: failed, name, words: [what, failureOf(answer)] };
   }
-  // The gateway leaves out a count of 0.
-  if (verb === "delete" && !Number(answer.value["deleted"])) {
-    return { kind: "deletedNothing", name, words: [what] };
-  }
+  if (request.isConditional && !readTxnOutcome(answer.value)?.succeeded) return null;
   const rows = verb === "get" ? readKeyPage(answer.value)?.rows ?? [] : [];
   return { kind: done, name, words: [what, ...rows.map((row) => short(row.value))] };
 }
@@ -45,12 +45,13 @@ export function verdictEvent(request: KeyRequest, { fate, index }: WriteVerdict)
 }
 
 /** What a log shows for the request; null for a read. */
-export function captionOf({ verb, key, value }: KeyRequest): EntryCaption | null {
+export function captionOf({ verb, key, value, isConditional }: KeyRequest): EntryCaption | null {
   if (verb === "get") return null;
   const fields = { key: bytesOf(key) };
-  return requestCaption(
-    verb === "put" ? putRequest({ ...fields, value: bytesOf(value ?? "") }) : deleteRangeRequest(fields),
-  );
+  const write = verb === "put"
+    ? putRequest({ ...fields, value: bytesOf(value ?? "") })
+    : deleteRangeRequest(fields);
+  return requestCaption(isConditional ? { kind: "txn", compare: [], success: [write], failure: [] } : write);
 }
 
 function subjectOf({ verb, key, value }: KeyRequest): string {

@@ -1,277 +1,148 @@
 <script lang="ts">
-// Keys with their revisions, the history of one key since the page attached, and the form that reads and
-// writes keys.
-import Field from "#web/kit/Field.svelte";
-import { fitLabel } from "#web/kit/geometry/text_fit.ts";
+// A real cluster's keys in the log's place: the switch between the two, the list, and the editor.
+import { type Snippet, tick, untrack } from "svelte";
+import { moveFocus } from "#web/kit/focus_keeper.ts";
+import { getSession } from "#web/watch/state/session.ts";
 import { getAttachment } from "../attachment.svelte.ts";
-import { shownKey, shownValue } from "../editors/key_bytes.ts";
-import { KeyForm, VALUE_LENGTH_MAX } from "../editors/key_form.svelte.ts";
-import { failureSentence } from "./notice.ts";
-import { type KeyRow, readHeader, readKeyPage } from "../connection/responses.ts";
+import type { KeyRow } from "../connection/responses.ts";
+import { shownKey } from "../editors/key_bytes.ts";
+import { LeaseList } from "../editors/lease_list.svelte.ts";
 import { getWords } from "../words.svelte.ts";
-import Spoken from "#web/kit/Spoken.svelte";
+import KeyEditor from "./KeyEditor.svelte";
+import KeyTable from "./KeyTable.svelte";
+import MemberChoice from "./MemberChoice.svelte";
+import { failureSentence } from "./notice.ts";
 
-let { name }: { name: string } = $props();
+interface Props {
+  /** The stage shows an earlier moment. */
+  readonly isBehind: boolean;
+  /** A phone has a tab for the log, and no switch. */
+  readonly log?: Snippet | undefined;
+}
+let { isBehind, log }: Props = $props();
+const { panels } = getSession();
 const attachment = getAttachment();
 const words = getWords();
 const text = $derived(words.text.keys);
-const keys = attachment.keys;
-const form = new KeyForm();
-/** The result of the last request, in the page's language whenever it is shown. */
-let notice = $state.raw<() => string>(() => "");
-/** "What happened" announces this result, so the notice is not spoken. */
-let isInAccount = $state(false);
-/** Requests may overlap: only the newest one shows its result. */
-let requestCount = 0;
-
-const page = $derived(keys.page);
-const selected = $derived(page?.rows.find((row) => row.key === keys.selected) ?? null);
-const past = $derived(selected === null ? null : keys.pastOf(selected));
-const error = $derived(
-  keys.error && attachment.source
-    ? failureSentence(keys.error, {
-        name,
-        endpoint: attachment.source.endpoint,
-        text: words.text,
-        origin: location.origin,
-      })
-    : null,
-);
+const { keys } = attachment;
+const { keyForm: form, source, sourceName: name } = $derived(attachment);
+const leases = new LeaseList();
+const showsKeys = $derived(panels.phoneTab === "keys");
+let editor: KeyEditor | undefined = $state();
+let opener: Element | null = null;
 
 $effect(() => {
-  if (page !== null && keys.hasValues) form.follow(page.rows);
+  if (!showsKeys) return;
+  const hidden = new AbortController();
+  const shown = () => ({
+    ofKeys: [...(keys.page?.rows ?? []), ...keys.gone.map(({ row }) => row)].flatMap(
+      ({ lease }) => lease ?? [],
+    ),
+    selected: form?.seen?.lease ?? null,
+  });
+  untrack(() => leases.follow(() => source?.gateway ?? null, shown, hidden.signal));
+  return () => hidden.abort();
 });
 
-async function choose(row: KeyRow): Promise<void> {
-  keys.selected = keys.selected === row.key ? null : row.key;
-  form.choose(row, keys.hasValues);
-  if (keys.hasValues) return;
-  const asked = await keys.get(row.key);
-  const [read] = (asked.kind === "ok" ? readKeyPage(asked.value)?.rows : null) ?? [];
-  // The reader may have chosen another key or typed a value in the meantime.
-  if (read !== undefined && form.isValueLeftOut && form.keyBytes === read.key) form.choose(read, true);
+// "Another key", in the menu of Write and Read.
+$effect(() => {
+  if (panels.earlyKey === null) return;
+  untrack(() => {
+    panels.bufferKey(null);
+    void open(null);
+  });
+});
+
+async function open(row: KeyRow | null): Promise<void> {
+  opener = document.activeElement;
+  // A second press on the same row must not discard the typed text.
+  if (row === null || row.key !== form?.seen?.key) {
+    const opened = attachment.newKeyForm();
+    if (row !== null && keys.hasValues) opened.show(row);
+    else if (row !== null) {
+      opened.key = shownKey(row.key, Infinity);
+      void opened.get();
+    }
+  }
+  await tick();
+  editor?.focus();
 }
 
-async function run(verb: "get" | "put" | "delete"): Promise<void> {
-  const { keyBytes: key, valueBytes: value } = form;
-  isInAccount = false;
-  if (key === "" || (verb === "put" && value === null)) {
-    notice = () => (key === "" ? text.needKey : text.needValue);
-    return;
-  }
-  const request = ++requestCount;
-  const sent = { verb, name, key, value };
-  notice = () => "";
-  const send = () => (verb === "put" ? keys.put(key, value!) : keys[verb](key));
-  const asked = await (sent.name === "" ? send() : attachment.noted(sent, send));
-  if (request !== requestCount) return;
-  const shown = shownKey(key);
-  if (asked.kind !== "ok") {
-    const at = { name, endpoint: attachment.source?.endpoint ?? null, origin: location.origin };
-    notice = () => failureSentence(asked, { ...at, text: words.text });
-    return;
-  }
-  isInAccount = sent.name !== "";
-  const revision = readHeader(asked.value)?.revision ?? 0;
-  if (verb === "put") {
-    notice = () => text.done.put(shown, revision);
-    if (form.keyBytes === key && form.valueBytes === value) form.written(revision);
-  } else if (verb === "delete") notice = () => text.done.deleted(shown, Number(asked.value["deleted"] ?? 0));
-  else {
-    const row = readKeyPage(asked.value)?.rows[0];
-    notice = () =>
-      row ? text.done.got(shown, shownValue(row.value), row.modRevision) : text.done.nothing(shown);
-  }
-}
-
-/** A key followed by Enter reads the key. It must not overwrite a real cluster's value with an empty one. */
-function ask(event: KeyboardEvent): void {
-  if (event.key !== "Enter") return;
-  event.preventDefault();
-  void run("get");
+function close(): void {
+  attachment.keyForm = null;
+  if (opener instanceof HTMLElement && opener.isConnected) moveFocus(opener);
 }
 </script>
 
-<section class="list flex-column gap-8">
-  <input
-    class="field no-shrink full-width"
-    aria-label={text.prefix}
-    placeholder={text.prefix}
-    maxlength="1000"
-    spellcheck="false"
-    value={keys.prefix}
-    oninput={(event) => keys.look(event.currentTarget.value)} />
-  {#if error}<p class="warn" role="alert">{error}</p>{/if}
-  {#if page}
-    {#if page.rows.length === 0}<p class="sub">{text.none}</p>
-    {:else}
-      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <div class="rows overflows" role="region" aria-label={words.text.panes.keys} tabindex="0">
-        <table>
-          <thead>
-            <tr>
-              <th class="on-panel" scope="col">{text.head.key}</th><th class="on-panel" scope="col">
-                {text.head.value}
-              </th><th scope="col" class="r on-panel">
-                {text.head.revision}
-              </th>
-            </tr>
-          </thead>
-          <tbody>
-            {#each page.rows as row (row.key)}
-              <tr class={{ on: row.key === keys.selected }} data-key={shownKey(row.key)}>
-                <td class="mono truncate ruled">
-                  <button
-                    type="button"
-                    class="truncate full-width"
-                    aria-pressed={row.key === keys.selected}
-                    onclick={() => choose(row)}>
-                    {shownKey(row.key)}
-                  </button>
-                </td>
-                <td class="mono value truncate ruled" title={shownValue(row.value, 400)}>
-                  {keys.hasValues ? shownValue(row.value, 60) : "…"}
-                </td>
-                <td class="r truncate ruled">{words.figure(row.modRevision)}</td>
-              </tr>
-            {/each}
-          </tbody>
-        </table>
-      </div>
+<div class={["keys flex-column gap-6 can-shrink", { scrolls: log, inset: showsKeys }]}>
+  <div class="bar hstack wrap no-shrink">
+    {#if log}<span class="seg" role="group" aria-label={words.text.panes.logOrKeys}>
+        <button type="button" aria-pressed={!showsKeys} onclick={() => panels.showPhoneTab("stage")}>
+          {words.text.panes.log}
+        </button>
+        <button type="button" aria-pressed={showsKeys} onclick={() => panels.showPhoneTab("keys")}>
+          {words.text.panes.keys}
+        </button>
+      </span>{/if}
+    {#if showsKeys}
+      <input
+        class="field"
+        aria-label={text.prefix}
+        placeholder={text.prefix}
+        maxlength="1000"
+        spellcheck="false"
+        autocapitalize="off"
+        value={keys.prefix}
+        oninput={(event) => keys.look(event.currentTarget.value)} />
+      <MemberChoice />
+      <button type="button" class="btn touch-target" onclick={() => open(null)}>{text.newKey}</button>
     {/if}
-    <p class="small-label">
-      {text.shown(page.rows.length, page.count)} · {keys.isWatching ? text.live : text.notLive}
-    </p>
-  {/if}
-</section>
-
-{#if selected}
-  <section data-history={shownKey(selected.key)}>
-    <p class="of hstack baseline gap-8 break-anywhere">
-      <b class="mono">{shownKey(selected.key)}</b><span class="grow"></span><span class="small-label version">
-        {text.version(selected.version)}
-      </span>
-    </p>
-    <svg width="284" height="40" viewBox="0 0 284 40" aria-hidden="true">
-      <path class="life grid-line" d="M0 26H284" />
-      {#each past?.versions.slice(-3) ?? [] as version, at (version.revision)}
-        {const x = $derived(at * 98)}
-        <g class={version.term === null ? "" : `t${version.term % 6}`}>
-          <text class="axis" x={x + 44} y="10" text-anchor="middle">{words.figure(version.revision)}</text>
-          <rect
-            class={version.term === null ? "no-term" : "cell applied"}
-            x={x + 0.9}
-            y="16"
-            width="86"
-            height="21"
-            rx="3" />
-          <text class={["cell-op", { on: version.term !== null }]} x={x + 44} y="30.5" text-anchor="middle">
-            {version.value === null ? text.deleted : fitLabel(shownValue(version.value, 40), 12)}
-          </text>
-        </g>
-      {/each}
-    </svg>
-    <p class="small-label">
-      {text.changes(past?.changes ?? 0)}{#if selected.lease}
-        {text.lease(selected.lease)}{/if}
-    </p>
-  </section>
-{/if}
-
-<section class="verbs">
-  <form
-    class="columns gap-8"
-    onsubmit={(event) => {
-      event.preventDefault();
-      void run("put");
-    }}>
-    <Field
-      label={text.name}
-      bind:value={() => form.key, (typed) => form.typeKey(typed)}
-      onkeydown={ask}
-      maxlength={2000} />
-    <Field
-      label={text.value}
-      bind:value={() => form.value, (typed) => form.typeValue(typed)}
-      placeholder={form.isValueLeftOut ? text.valueTooLong : ""}
-      maxlength={VALUE_LENGTH_MAX} />
-    <div class="row columns gap-6">
-      <button type="button" class="btn" onclick={() => run("get")}>{text.get}</button>
-      <button type="submit" class="btn">{text.put}</button>
-      <button type="button" class="btn" onclick={() => run("delete")}>{text.delete}</button>
-    </div>
-  </form>
-  {#if form.byteExample}<p class="small-label byte mt-6">{text.byte(form.byteExample)}</p>{/if}
-  <p class="said break-anywhere">{notice()}</p>
-  <Spoken text={isInAccount ? "" : notice()} />
-  <p class="small-label">{text.warning}</p>
-</section>
+  </div>
+  {#if showsKeys}
+    {#if isBehind}<p class="small-label bold">{words.text.present.panel}</p>{/if}
+    {#if keys.error && source}<p class="warn" role="alert">
+        {failureSentence(keys.error, {
+          name,
+          endpoint: source.endpoint,
+          text: words.text,
+          origin: location.origin,
+        })}
+      </p>{/if}
+    <KeyTable {leases} onchoose={open} />
+    {#if keys.page}{const { rows, count, header } = $derived(keys.page)}
+      <p class="small-label">
+        {text.shown(rows.length, count)} ·
+        {#if leases.ids.length > 0}{words.text.leases.count(leases.ids.length)} ·{/if}
+        {words.text.readFrom(header.revision)} · {keys.isWatching ? text.live : text.notLive}
+      </p>{/if}
+    {#if leases.error && !keys.error}<p class="small-label">
+        {text.head.lease}: {words.text.refused(name, leases.error)}
+      </p>{/if}
+    {#if form}{#key form}<KeyEditor bind:this={editor} {form} {leases} onclose={close} />{/key}{/if}
+  {:else}{@render log?.()}{/if}
+</div>
 
 <style>
-.list {
-  flex: 1 0 auto;
+.bar {
+  gap: var(--s-4) var(--s-8);
+  min-height: var(--hit);
 }
-.rows {
-  flex: 1 0 80px;
-  min-height: 0;
+.bar .field {
+  flex: 1 1 110px;
 }
-table {
-  table-layout: fixed;
+.keys {
+  padding-top: var(--s-4);
 }
-th:nth-child(1) {
-  width: 42%;
+.inset {
+  padding: var(--s-4) var(--s-6);
 }
-th:nth-child(2) {
-  padding: 0 var(--s-8);
+.keys:not(.inset) .bar {
+  padding-left: var(--s-6);
 }
-th:nth-child(3) {
-  width: 62px;
+.keys:not(.scrolls) {
+  padding: var(--s-8) var(--s-12);
 }
-thead th {
-  position: sticky;
-  top: 0;
-}
-td {
-  line-height: 24px;
-}
-td button {
-  min-height: 24px;
-}
-.value {
-  padding: 0 var(--s-8);
-}
-.on td {
-  background: var(--accent-wash);
-}
-.version {
-  flex: none;
-}
-svg {
-  max-width: 100%;
-  overflow: visible;
-}
-.no-term {
-  fill: var(--sunken);
-  stroke: var(--ink);
-  stroke-width: 1.75;
-}
-form {
-  grid-template-columns: 1fr 1fr;
-}
-.row {
-  grid-column: 1 / -1;
-  grid-template-columns: repeat(3, 1fr);
-}
-@media (max-width: 959.9px) {
-  .rows {
-    flex: none;
-    max-height: 300px;
-  }
-  td button {
-    min-height: 44px;
-  }
-  .row .btn {
-    min-height: 44px;
-  }
+.keys > :global(.matrix) {
+  flex: 1;
 }
 </style>

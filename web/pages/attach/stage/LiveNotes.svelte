@@ -12,7 +12,7 @@ import { announced } from "#web/kit/announced.ts";
 
 /** The stage shows an earlier moment. */
 let { isBehind }: { readonly isBehind: boolean } = $props();
-const { panels } = getSession();
+const { page, panels } = getSession();
 const attachment = getAttachment();
 const words = getWords();
 const text = $derived(words.text);
@@ -26,7 +26,7 @@ const duties = $derived(attachment.adviser.duties);
 function openDuties(): void {
   attachment.pane = "duties";
   panels.showInspector();
-  panels.showPhoneTab("keys");
+  if (page.phone) panels.showPhoneTab("member");
 }
 
 type Endpoint = (typeof attachment.endpoints)[number];

@@ -1,6 +1,6 @@
 <script lang="ts">
 // Watch, with an attached cluster as its source.
-import { onMount, untrack } from "svelte";
+import { onMount, type Snippet, untrack } from "svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { Area, RingLayout } from "#web/kit/geometry/ring_layout.ts";
 import { shortcutKey } from "#web/kit/shortcuts.ts";
@@ -11,6 +11,7 @@ import PhoneShell from "#web/watch/layout/PhoneShell.svelte";
 import { createSession, setSession } from "#web/watch/state/session.ts";
 import { getAttachment } from "../attachment.svelte.ts";
 import AttachPane from "../panels/AttachPane.svelte";
+import KeysPane from "../panels/KeysPane.svelte";
 import { getWords } from "../words.svelte.ts";
 import AttachBar from "./AttachBar.svelte";
 import type { AttachedCluster } from "./attached_cluster.ts";
@@ -62,12 +63,13 @@ function handleKey(event: KeyboardEvent): void {
 {#snippet notes()}<LiveNotes {isBehind} />{/snippet}
 {#snippet footnote()}<LiveFootnote />{/snippet}
 {#snippet panel()}<AttachPane {isBehind} />{/snippet}
+{#snippet keys(log?: Snippet)}<KeysPane {isBehind} {log} />{/snippet}
 {#snippet overStage(layout: RingLayout, taken: readonly Area[])}
   {#if !isBehind}<LinkRates {layout} {taken} cuts={session.display.frame.cuts} />{/if}
 {/snippet}
 
-{#if page.phone}<PhoneShell source={{ bar, notes, footnote, panel, overStage }} />
-{:else}<AppShell source={{ bar, notes, footnote, panel, overStage }} />{/if}
+{#if page.phone}<PhoneShell source={{ bar, notes, footnote, panel, keys, overStage }} />
+{:else}<AppShell source={{ bar, notes, footnote, panel, keys, overStage }} />{/if}
 <ActionMenu />
 {#if attachment.control?.deletion}<ConfirmDeletion
     control={attachment.control}

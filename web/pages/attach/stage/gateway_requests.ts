@@ -7,6 +7,7 @@ import type { ClientRequest, ClientResponse, ClientResult } from "#core/member/i
 import { NotSent } from "#workers/browser/cluster.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
 import type { Attachment } from "../attachment.svelte.ts";
+import type { Gateway } from "../connection/gateway.ts";
 import { readHeader, readKeyPage } from "../connection/responses.ts";
 import { bytesOf, encodeKey } from "../editors/key_bytes.ts";
 import { failureOf } from "../events/request_events.ts";
@@ -32,7 +33,12 @@ export async function requestAt(
   const watch = node && attachment.of(node);
   if (!watch?.answers) throw new NotSent(at === null ? TAB_REASONS.noneResponds() : TAB_REASONS.isSilent(at));
   const isPut = request.kind === "put", key = fromUtf8(request.key);
-  const more = isPut ? { value: encodeKey(fromUtf8(request.value)) } : { serializable: request.serializable };
+  const more = isPut
+    ? {
+      value: encodeKey(fromUtf8(request.value)),
+      ignore_lease: await mayExist(watch.gateway, encodeKey(key)),
+    }
+    : { serializable: request.serializable };
   const body = { key: encodeKey(key), ...more };
   const asked = { verb: isPut ? "put" : "get", name: node!.name, ...body } as const;
   const answer = await attachment.noted(
@@ -54,4 +60,10 @@ export async function requestAt(
     : { kind: "range", revision, kvs, more: false, count: kvs.length };
   const [clusterId, memberId] = [header.clusterId as ClusterId, header.memberId as MemberId];
   return { kind: "ok", header: { clusterId, memberId, revision, raftTerm }, result };
+}
+
+/** A put removes the key's lease unless it sets `ignore_lease`, which etcd refuses for a new key. */
+async function mayExist(gateway: Gateway, key: string): Promise<boolean> {
+  const read = await gateway.ask("/v3/kv/range", { key, serializable: true, count_only: true });
+  return read.kind !== "ok" || readKeyPage(read.value)?.count !== 0;
 }

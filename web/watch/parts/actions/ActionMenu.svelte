@@ -77,7 +77,7 @@ const content = $derived.by(() => {
           ? []
           : [
               item(actionRow("keys", page.text.watch.otherKey, "keys", { apart: true }), () =>
-                panels.showKeys(),
+                panels.showKeys(display.isReal),
               ),
             ]),
       ],

@@ -1,9 +1,8 @@
-// The keys of an attached cluster: one page of them, kept fresh by a watch, and the requests that change
-// them. The watch delivers each value with its time. The page itself is read again after a change, since only
-// etcd can decide which keys belong on it.
+// The keys of an attached cluster: one page of them, kept fresh by a watch. The watch delivers each value with
+// its time. The page itself is read again after a change, since only etcd can decide which keys belong on it.
 
-import type { Gateway, Json, NoResponse, Refused, RequestResult } from "../connection/gateway.ts";
-import { prefixEnd, prefixStart } from "./key_bytes.ts";
+import type { Gateway, Json, NoResponse, Refused } from "../connection/gateway.ts";
+import { compareKeys, firstBytes, prefixEnd, prefixStart } from "./key_bytes.ts";
 import { readLines } from "../connection/json_lines.ts";
 import { Backoff, pause } from "../connection/pause.ts";
 import {
@@ -21,12 +20,22 @@ const HISTORY_KEY_COUNT_MAX = 500;
 /** Shortest time between two reads of the page: a busy cluster changes faster than a reader can follow. */
 const READ_EVERY_MS = 250;
 const RETRY_MS_MIN = 200;
-const REQUEST_TIMEOUT_MS = 8_000;
+/** After a slow read, of many keys or large values, the next one waits this many times as long. */
+const READ_PAUSE_FACTOR = 4;
+/** More than the page shows of a value that a key no longer has. */
+const PAST_VALUE_BYTES_MAX = 402;
+/** How long a key that is gone keeps its row. */
+const GONE_MS = 6_000;
+
+export interface GoneKey {
+  readonly row: KeyRow;
+  readonly goneAtMs: number;
+}
 
 /** A value that a key had. */
 export interface KeyVersion {
   readonly revision: number;
-  /** Base64; null where the key was deleted. */
+  /** Its beginning, in base64; null where the key was deleted. */
   readonly value: string | null;
   /**
    * The term in which the watch delivered the value; null for a value that the key already had when the page
@@ -42,7 +51,7 @@ export interface KeyHistory {
   readonly changes: number;
 }
 
-export class KeyEditor {
+export class KeyList {
   prefix = $state("");
   page: KeyPage | null = $state.raw(null);
   /** Whether the page was read with values. All values together may be too large for one answer. */
@@ -50,13 +59,15 @@ export class KeyEditor {
   error: Refused | NoResponse | null = $state.raw(null);
   /** Whether the watch is open: changes show as they come. */
   isWatching = $state(false);
-  /** Base64. */
-  selected: string | null = $state(null);
+  /** The keys that were deleted from the page in the last seconds. */
+  gone: readonly GoneKey[] = $state.raw([]);
   /** By key, since the page attached. */
   history: ReadonlyMap<string, KeyHistory> = $state.raw(new Map());
   #gatewayOf: () => Gateway | null = () => null;
   #restart = new AbortController();
   #isStale = false;
+  #pagePrefix = "";
+  #readMs = 0;
 
   /** Reads keys from the member that `gatewayOf` returns, now and after each change. */
   follow(gatewayOf: () => Gateway | null, signal: AbortSignal): void {
@@ -69,7 +80,7 @@ export class KeyEditor {
     this.page = null;
     this.error = null;
     this.isWatching = false;
-    this.selected = null;
+    this.gone = [];
     this.history = new Map();
   }
 
@@ -77,27 +88,6 @@ export class KeyEditor {
   look(prefix: string): void {
     this.prefix = prefix;
     this.#restart.abort();
-  }
-
-  // Keys and values are base64, as in etcd's answers: they may contain bytes that are not text.
-
-  put(key: string, value: string): Promise<RequestResult<Json>> {
-    return this.#request("/v3/kv/put", { key, value });
-  }
-
-  get(key: string): Promise<RequestResult<Json>> {
-    return this.#request("/v3/kv/range", { key });
-  }
-
-  delete(key: string): Promise<RequestResult<Json>> {
-    return this.#request("/v3/kv/deleterange", { key });
-  }
-
-  async #request(path: string, body: Json): Promise<RequestResult<Json>> {
-    const gateway = this.#gatewayOf();
-    return gateway === null
-      ? { kind: "silent", why: "unreachable" }
-      : await gateway.ask(path, body, REQUEST_TIMEOUT_MS);
   }
 
   async #run(signal: AbortSignal): Promise<void> {
@@ -123,12 +113,14 @@ export class KeyEditor {
       limit: KEY_COUNT_MAX,
       serializable: true,
     };
+    const beganMs = Date.now();
     let asked = await gateway.ask("/v3/kv/range", range);
     const hasValues = asked.kind !== "silent" || asked.why !== "tooLarge";
     // The answer with all values may be too large: without them, names and revisions can still be read.
     if (!hasValues) {
       asked = await gateway.ask("/v3/kv/range", { ...range, keys_only: true });
     }
+    this.#readMs = Date.now() - beganMs;
     if (round.aborted) return false;
     const page = asked.kind === "ok" ? readKeyPage(asked.value) : null;
     if (page === null) {
@@ -137,8 +129,28 @@ export class KeyEditor {
     }
     this.error = null;
     this.hasValues = hasValues;
+    this.#noteGone(page);
     this.page = page;
+    this.#pagePrefix = this.prefix;
     return true;
+  }
+
+  /** Compares the pages, because a watch misses what happens while it reconnects. */
+  #noteGone({ header, rows, count }: KeyPage): void {
+    // A member that is behind lacks keys that were never deleted.
+    const isLater = this.#pagePrefix === this.prefix &&
+      header.revision >= (this.page?.header.revision ?? Infinity);
+    const keys = new Set(rows.map(({ key }) => key));
+    const last = count > rows.length ? rows.at(-1) : undefined;
+    const isGone = ({ key }: KeyRow) => !keys.has(key) && (!last || compareKeys(key, last.key) < 0);
+    const deleted = (isLater ? this.page!.rows : []).filter(isGone).map((row) => ({
+      row: { ...row, value: firstBytes(row.value, PAST_VALUE_BYTES_MAX) },
+      goneAtMs: Date.now(),
+    }));
+    const earlier = isLater ? this.gone.filter(({ row }) => !keys.has(row.key)) : [];
+    this.gone = [...earlier, ...deleted].slice(-KEY_COUNT_MAX);
+    if (deleted.length === 0) return;
+    setTimeout(() => this.gone = this.gone.filter((one) => !deleted.includes(one)), GONE_MS);
   }
 
   /** Watches until the stream ends, the source of keys changes, or the round is over. */
@@ -174,7 +186,8 @@ export class KeyEditor {
    */
   async #refresh(gateway: Gateway, ended: AbortSignal, end: () => void): Promise<void> {
     while (!ended.aborted) {
-      await pause(READ_EVERY_MS, ended);
+      await pause(Math.max(READ_EVERY_MS, READ_PAUSE_FACTOR * this.#readMs), ended);
+      this.#readMs = 0;
       if (ended.aborted) return;
       if (this.#gatewayOf() !== gateway) return end();
       if (!this.#isStale) continue;
@@ -188,7 +201,7 @@ export class KeyEditor {
     for (const { isDelete, row } of events) {
       const { versions, changes } = history.get(row.key) ?? this.#known(row.key);
       if (versions.some(({ revision }) => revision >= row.modRevision)) continue;
-      const version = { revision: row.modRevision, value: isDelete ? null : row.value, term: header.term };
+      const version = { ...versionOf(row), ...isDelete && { value: null }, term: header.term };
       history.delete(row.key);
       history.set(row.key, {
         versions: [...versions, version].slice(-VERSION_COUNT_MAX),
@@ -216,5 +229,5 @@ export class KeyEditor {
 }
 
 function versionOf(row: KeyRow): KeyVersion {
-  return { revision: row.modRevision, value: row.value, term: null };
+  return { revision: row.modRevision, value: firstBytes(row.value, PAST_VALUE_BYTES_MAX), term: null };
 }

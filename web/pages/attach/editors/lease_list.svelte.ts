@@ -1,0 +1,105 @@
+// The time left of the leases that the list of keys shows, and the leases without keys. etcd streams neither, and
+// each lease takes a request of its own, so they are polled in turns, and only while they are shown.
+
+import type { Gateway } from "../connection/gateway.ts";
+import { pause } from "../connection/pause.ts";
+import {
+  decimalOf,
+  type HexId,
+  type LeaseLeft,
+  readLeaseIds,
+  readLeaseLeft,
+} from "../connection/responses.ts";
+
+const ROUND_MS = 1_000;
+/** In each round, this many of the shown leases are read, and this many of the others are checked for keys. */
+const READ_COUNT_MAX = 40;
+const CHECK_COUNT_MAX = 20;
+const KEYLESS_COUNT_MAX = 20;
+/** A long list of leases is read less often: one of 10,000 every five seconds. */
+const LIST_MS_PER_LEASE = 0.5;
+
+export interface LeaseRead extends LeaseLeft {
+  /** When it was asked for. */
+  readonly atMs: number;
+  /** When the lease last was known to exist. */
+  readonly aliveAtMs: number;
+}
+
+export interface ShownLeases {
+  readonly ofKeys: readonly HexId[];
+  /** The lease of the key in the editor, whose keys are counted. */
+  readonly selected: HexId | null;
+}
+
+export class LeaseList {
+  /** Without those for which the last request has failed. */
+  reads: ReadonlyMap<HexId, LeaseRead> = $state.raw(new Map());
+  keyless: readonly HexId[] = $state.raw([]);
+  /** All leases of the cluster. */
+  ids: readonly HexId[] = $state.raw([]);
+  /** The reason for a missing list, in etcd's words. */
+  error: string | null = $state(null);
+  #listedAtMs = -Infinity;
+  #lastChecked: HexId = "";
+
+  async follow(
+    gatewayOf: () => Gateway | null,
+    shown: () => ShownLeases,
+    signal: AbortSignal,
+  ): Promise<void> {
+    while (!signal.aborted) {
+      const round = pause(ROUND_MS, signal);
+      const gateway = gatewayOf();
+      if (gateway === null) this.reads = new Map();
+      else {
+        await this.#list(gateway);
+        await this.#read(gateway, shown(), signal);
+      }
+      await round;
+    }
+  }
+
+  async #list(gateway: Gateway): Promise<void> {
+    if (Date.now() - this.#listedAtMs < this.ids.length * LIST_MS_PER_LEASE) return;
+    const listed = await gateway.ask("/v3/lease/leases", {});
+    this.#listedAtMs = Date.now();
+    this.error = listed.kind === "refused" ? listed.message : null;
+    if (listed.kind === "ok") this.ids = readLeaseIds(listed.value).toSorted();
+  }
+
+  async #read(gateway: Gateway, { ofKeys, selected }: ShownLeases, signal: AbortSignal): Promise<void> {
+    const ofRows = new Set(ofKeys);
+    const shown = new Set([...ofRows, ...this.keyless]);
+    const reads = new Map(this.reads);
+    const readAtMs = (id: HexId) => reads.get(id)?.atMs ?? 0;
+    const oldest = [...shown].sort((a, b) => readAtMs(a) - readAtMs(b)).slice(0, READ_COUNT_MAX);
+    // One at a time: a member without a leader holds these requests, and a browser has six connections to it.
+    for (const id of new Set([selected ?? [], oldest, this.#nextToCheck(shown)].flat())) {
+      const atMs = Date.now(), keys = id === selected || !ofRows.has(id);
+      const asked = await gateway.ask("/v3/lease/timetolive", { ID: decimalOf(id, true), keys });
+      if (signal.aborted) return;
+      const left = asked.kind === "ok" ? readLeaseLeft(asked.value) : null;
+      if (left !== null) {
+        const aliveAtMs = left.grantedTtl > 0 ? atMs : reads.get(id)?.aliveAtMs ?? 0;
+        reads.set(id, { ...left, keyCount: keys ? left.keyCount : null, atMs, aliveAtMs });
+      } else if (asked.kind === "refused" && /permission denied/.test(asked.message)) reads.delete(id);
+      else {
+        this.reads = new Map();
+        return;
+      }
+    }
+    const hasNoKeys = ({ keyCount, grantedTtl }: LeaseRead) => keyCount === 0 && grantedTtl > 0;
+    this.keyless = [...reads.values()].filter(hasNoKeys).map(({ id }) => id).slice(0, KEYLESS_COUNT_MAX)
+      .sort();
+    this.reads = new Map(
+      [...reads].filter(([id]) => ofRows.has(id) || id === selected || this.keyless.includes(id)),
+    );
+  }
+
+  #nextToCheck(shown: ReadonlySet<HexId>): readonly HexId[] {
+    const next = this.ids.filter((id) => id > this.#lastChecked && !shown.has(id)).slice(0, CHECK_COUNT_MAX);
+    this.#lastChecked = next[CHECK_COUNT_MAX - 1] ?? "";
+    return next;
+  }
+}
