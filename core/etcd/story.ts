@@ -5,6 +5,8 @@ import { singleLine } from "../base/plain_text.ts";
 import { type Reason, verbatim } from "../base/reason.ts";
 import type { MemberInfo } from "../member/io.ts";
 import { majorityOf } from "../member/raft/quorum.ts";
+import type { KeyName } from "../member/view/client_report.ts";
+import { nameText } from "../member/view/key_name.ts";
 import type { Lag } from "./catch_up.ts";
 import type { HandOver } from "./hand_over.ts";
 import { TELL } from "./story_sentences.ts";
@@ -20,6 +22,8 @@ export interface ClusterState {
   readonly lagging: readonly Lag<MemberId>[];
   /** The last one that this member has heard of. */
   readonly handOver?: HandOver | null;
+  /** The leases that its clients renew through it, and their watches. */
+  readonly dependents?: { readonly leaseCount: number; readonly watchCount: number } | undefined;
 }
 
 /** @param before null for the first lines after a start. */
@@ -30,7 +34,7 @@ export function storyLines(before: ClusterState | null, now: ClusterState): Reas
     : TELL.followedBy(TELL.voters(toldNames(voters)), quorumOf(now));
   const lines = before === null ? [...progressLines(now), opening] : memberLines(before, now);
   if (before?.leader === now.leader) return lines;
-  if (now.leader === null) return [...lines, TELL.leaderless()];
+  if (now.leader === null) return [...lines, TELL.leaderless(), ...dependentLines(now)];
   const name = nameAmong(now.members, now.leader), { handOver } = now;
   const isHandedOver = before !== null && handOver?.to === now.leader && handOver.term === now.term;
   return [
@@ -38,6 +42,17 @@ export function storyLines(before: ClusterState | null, now: ClusterState): Reas
     ...lines,
     (now.leader === now.self ? TELL.leadsHere : TELL.leads)(name, now.term),
   ];
+}
+
+function dependentLines({ dependents }: ClusterState): Reason[] {
+  const { leaseCount = 0, watchCount = 0 } = dependents ?? {};
+  return leaseCount + watchCount > 0 ? [TELL.dependents(leaseCount, watchCount)] : [];
+}
+
+/** @param names of some of the leases' keys. */
+export function expiryLine(count: number, names: readonly KeyName[]): Reason {
+  const shown = names.map((name) => `"${nameText(name)}"`);
+  return TELL.leasesExpired(count, shown.length === 0 ? "" : toldList(shown, "and"), count - shown.length);
 }
 
 export function progressLines({ members, lagging }: Pick<ClusterState, "members" | "lagging">): Reason[] {

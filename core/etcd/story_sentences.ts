@@ -17,6 +17,20 @@ export const STORY_SENTENCES = {
   onlyVoter: (name: string) => `${name} is the only voter in its cluster.`,
   voters: (names: string) => `The voters are ${names}.`,
   leaderless: () => "This member has no leader. Writes wait until one is elected.",
+  dependents: (leases: number, watches: number) =>
+    `Until then, ${
+      [
+        leases && `${leases} ${leases === 1 ? "lease" : "leases"} cannot be renewed here`,
+        watches && `${watches} ${watches === 1 ? "watch gets" : "watches get"} no changes`,
+      ].filter(Boolean).join(", and ")
+    }.`,
+  /** @param keys "" if they are not shown. */
+  leasesExpired: (count: number, keys: string, moreCount: number) =>
+    keys === ""
+      ? `${count === 1 ? "A lease" : `${count} leases`} expired.`
+      : count === 1
+      ? `The lease of ${keys} expired.`
+      : `${count} leases expired${moreCount > 0 ? ", among them" : ":"} those of ${keys}.`,
   leads: (name: string, term: number) => `${name} is the leader in term ${term}.`,
   leadsHere: (name: string, term: number) => `${name} (this member) is the leader in term ${term}.`,
   handedOver: (from: string, to: string) => `${from} handed over the leadership to ${to}.`,

@@ -14,6 +14,17 @@ export const STORY_SENTENCES_ZH: typeof STORY_SENTENCES = {
   onlyVoter: (name) => `${name} 是集群里唯一的投票成员。`,
   voters: (names) => `投票成员是 ${names}。`,
   leaderless: () => "本成员目前没有领导者。写入要等到选出领导者。",
+  dependents: (leases, watches) =>
+    `在此之前，${
+      [leases && `${leases} 个租约无法在这里续期`, watches && `${watches} 个监听收不到变更`].filter(Boolean)
+        .join("，")
+    }。`,
+  leasesExpired: (count, keys, moreCount) =>
+    keys === ""
+      ? `${count} 个租约过期了。`
+      : count === 1
+      ? `${keys} 的租约过期了。`
+      : `${count} 个租约过期了，${moreCount > 0 ? "其中有" : "它们是"} ${keys} 的租约。`,
   leads: (name, term) => `${name} 是任期 ${term} 的领导者。`,
   leadsHere: (name, term) => `${name}（本成员）是任期 ${term} 的领导者。`,
   handedOver: (from, to) => `${from} 把领导权移交给了 ${to}。`,

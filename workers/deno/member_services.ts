@@ -1,6 +1,7 @@
 // What a member serves on its ports for clients: gRPC, the JSON gateway, the v2 API, health, metrics and the
 // live trace.
 
+import { ClientActivity } from "#core/etcd/activity/client_activity.ts";
 import type { MemberConfig } from "#core/etcd/flags/flags.ts";
 import type { MemberDriver } from "#core/member/driver.ts";
 import type { Input, Output } from "#core/member/io.ts";
@@ -18,6 +19,7 @@ import type { EtcdPeers } from "./peer/etcd_peers.ts";
 import type { PeerHttp } from "./peer/peer_http.ts";
 import type { SignedTokens } from "./credentials/signed_tokens.ts";
 import { commonNameOf } from "./credentials/tls_files.ts";
+import { V2_PREFIX } from "./v3_view/v2_layout.ts";
 import { V3View } from "./v3_view/v3_view.ts";
 import { V2Api } from "./v2/http.ts";
 import type { DataIdentity, Versions } from "./version.ts";
@@ -62,6 +64,7 @@ export interface ServedMember extends ClientPorts {
 }
 
 export class MemberServices {
+  readonly clients: ClientActivity;
   readonly #parts: ServedMember;
   readonly #api: ApiHost;
   readonly #v2: V2Api;
@@ -84,8 +87,14 @@ export class MemberServices {
     const { config, member, options, network, tokens, namesUsers } = parts;
     const { bcryptCost, maxRequestBytes } = config;
     this.#parts = parts;
+    const clients = this.clients = new ClientActivity({
+      member,
+      nowMs: () => performance.now(),
+      isHidden: (key) => key.startsWith(V2_PREFIX),
+    });
     this.#api = new ApiHost({
       driver,
+      clients,
       port: new V3View({ driver, member, progressMs: options.watchProgressMs }),
       member,
       bcryptCost,
@@ -112,7 +121,7 @@ export class MemberServices {
     });
     const isByDefault = tracesByDefault(config);
     this.#trace = config.traceServed || isByDefault
-      ? new TraceStream(member, options.id, { isByDefault, faults: network.faults })
+      ? new TraceStream(member, options.id, { isByDefault, faults: network.faults, clients })
       : null;
     this.#faults = new FaultControl({ ...parts, findLagging });
     const metrics = {
@@ -130,6 +139,11 @@ export class MemberServices {
       versions: state.versions,
       metricsPage: metricsPage(metrics),
     };
+  }
+
+  /** Whether a reader of the trace would see keys. */
+  get tracesKeys(): boolean {
+    return this.#trace !== null && !this.#parts.member.machine.auth.enabled;
   }
 
   /** Serves --listen-metrics-urls from startup, so that a member without a leader can be monitored. */

@@ -3,10 +3,11 @@
 import { setTimeout as pause } from "node:timers/promises";
 import type { MemberId, Term } from "#core/base/ids.ts";
 import { faultLines } from "#core/etcd/link_faults.ts";
-import { type ClusterState, nameAmong, progressLines, storyLines } from "#core/etcd/story.ts";
+import { type ClusterState, expiryLine, nameAmong, progressLines, storyLines } from "#core/etcd/story.ts";
 import { readHint } from "#core/etcd/usage_hints.ts";
 import type { Reason } from "#core/base/reason.ts";
 import { TELL } from "#core/etcd/story_sentences.ts";
+import type { KeyName } from "#core/member/view/client_report.ts";
 import type { LocalMember } from "./running_member.ts";
 
 export type Tell = (...lines: Reason[]) => void;
@@ -16,6 +17,9 @@ const CHECK_MS = 100;
 const UNREACHABLE_CHECKS = 7;
 /** Between two lines about a member that is catching up. */
 const PROGRESS_MS = 5_000;
+/** Between two lines about expired leases, and the most that one of them names. */
+const EXPIRY_MS = 3_000;
+const NAMED_COUNT_MAX = 3;
 
 /** A member does this whether or not it tells the rest of its story. */
 export function announceFaults({ member, faults }: LocalMember, tell: Tell): void {
@@ -50,6 +54,33 @@ export async function narrateOwnCatchUp(
     toldApplied = own.applied;
     tell(...progressLines({ members: member.machine.members.list(), lagging: [own] }));
   }
+}
+
+/**
+ * Tells of the leases that expire while this member leads.
+ * @param isTerminal the lines go to a person. A log never gets keys.
+ */
+export function narrateExpiries(
+  { services }: Pick<LocalMember, "services">,
+  tell: Tell,
+  { isTerminal, ending }: { readonly isTerminal: boolean; readonly ending: Promise<unknown> },
+): void {
+  let count = 0, names: KeyName[] = [];
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const flush = () => {
+    timer = count === 0 ? undefined : setTimeout(flush, EXPIRY_MS);
+    if (count > 0) tell(expiryLine(count, isTerminal && services.tracesKeys ? names : []));
+    [count, names] = [0, []];
+  };
+  services.clients.onExpired = ({ name }) => {
+    count += 1;
+    if (name && names.length < NAMED_COUNT_MAX) names.push(name);
+    timer ??= setTimeout(flush, CHECK_MS);
+  };
+  void ending.then(() => {
+    services.clients.onExpired = null;
+    clearTimeout(timer);
+  });
 }
 
 /**
@@ -126,8 +157,10 @@ class Narrator {
   }
 
   #withLeader(known: Pick<ClusterState, "members" | "unreachable" | "lagging">): ClusterState | null {
-    const { member: { id: self, leader, term }, lastHandOver } = this.#local;
-    return this.#isHandingOver() ? null : { ...known, self, leader, term, handOver: lastHandOver() };
+    const { member: { id: self, leader, term }, lastHandOver, services } = this.#local;
+    if (this.#isHandingOver()) return null;
+    const dependents = leader === null ? services.clients.dependents : undefined;
+    return { ...known, self, leader, term, handOver: lastHandOver(), dependents };
   }
 
   #missing(): MemberId[] {

@@ -149,6 +149,12 @@ export class LeaseKeeper {
     this.#checkpoints.plan(lease, tick);
   }
 
+  /** Why a lease is being revoked. Only the leader that has logged the revocation knows. */
+  endOf(id: LeaseId, term: Term): "expired" | "revoked" | "unknown" {
+    if (!this.leadsIn(term)) return "unknown";
+    return this.#state.revoking.has(id) ? "expired" : "revoked";
+  }
+
   /** The revocation is applied. The lease's item stays in the queue and is skipped when it comes up. */
   onRevoked(id: LeaseId): void {
     this.#times.delete(id);

@@ -26,7 +26,11 @@ export class Changes {
   }
 
   keyAt(position: number): KeyText {
-    return this.#log.record(this.#first + position).key;
+    return this.recordAt(position).key;
+  }
+
+  recordAt(position: number): KvRecord {
+    return this.#log.record(this.#first + position);
   }
 
   events(): KvEvent[] {

@@ -419,6 +419,11 @@ export class KvStore {
     return this.#store.tables.leases.keysOf(id).map(keyBytesOf);
   }
 
+  /** The first and the last key of a lease; null if it has none. */
+  leaseEnds(id: LeaseId): readonly [string, string] | null {
+    return this.#store.tables.leases.endsOf(id);
+  }
+
   /** Whether the keys of a lease are too many to be listed at once. */
   hasManyKeys(id: LeaseId): boolean {
     return this.#store.tables.leases.keysOf(id, FEW_KEYS_MAX + 1).length > FEW_KEYS_MAX;

@@ -7,6 +7,7 @@ import { shownAs } from "../membership/peer_probe.ts";
 import type { Message, MessageKind } from "../raft/message.ts";
 import type { Input, Output } from "../io.ts";
 import type { TraceEvent } from "../trace.ts";
+import type { ClientReport } from "./client_report.ts";
 import type { LogCell, MemberView, PeerProgress } from "./view.ts";
 
 /** Ids are hex without leading zeros, as in etcd's answers and tools. */
@@ -52,6 +53,8 @@ export interface TraceLine {
   readonly events: readonly RareEvent[];
   /** Number of events since the last line that were left out. */
   readonly untold: number;
+  /** A member of an earlier release reports none. */
+  readonly clients?: ClientReport;
 }
 
 /** What the server adds to each line. Its times are milliseconds since 1970, by the member's clock. */

@@ -199,6 +199,7 @@ Deno.test("a 3.5 learner serves snapshots, but no other streaming call", () => {
     const host = new ApiHost({
       driver: {} as MemberDriver,
       port: {} as MemberDriver,
+      clients: { follow: (port) => port },
       member: { isLearner: true, leader: memberIdOf(2), machine: new StateMachine() },
       callCounts: new GrpcCallCounts(),
       bcryptCost: 4,

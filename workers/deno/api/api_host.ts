@@ -4,6 +4,7 @@
 import { ETCD_ERRORS, type EtcdError, isEtcdError, otherError } from "#core/base/etcd_error.ts";
 import type { Credentials } from "#core/member/auth/requests.ts";
 import type { DecodedRequest, EtcdMethod, PasswordRequest } from "#core/etcd/api/unary_method.ts";
+import { activityOf, type ClientActivity } from "#core/etcd/activity/client_activity.ts";
 import type { Steps } from "#core/base/steps.ts";
 import {
   ETCD_CALLS,
@@ -21,7 +22,8 @@ import type { ReleaseName } from "#core/member/release.ts";
 import type { LargeMessage } from "#core/member/wire/large_message.ts";
 import type { Malformed } from "#core/member/wire/malformed.ts";
 import { type CallSink, type OpenCall, pathOf, type WireResponse } from "#core/member/wire/rpc.ts";
-import { Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
+import type { Activity } from "#core/member/view/client_report.ts";
+import { Lease, Maintenance, Watch } from "#core/member/wire/gen/rpc_pb.ts";
 import type { GrpcCallCounts } from "../grpc/grpc_call_counts.ts";
 import { PasswordChecker } from "../credentials/password_checker.ts";
 import type { SignedTokens } from "../credentials/signed_tokens.ts";
@@ -33,6 +35,11 @@ import { snapshotCall } from "./snapshot_stream.ts";
 import type { HeaderMap } from "../http2/header_map.ts";
 
 const ANONYMOUS: Credentials = { kind: "anonymous" };
+
+const STREAM_ACTIVITIES: ReadonlyMap<string, Activity> = new Map([
+  [pathOf(Watch.method.watch), "watches"],
+  [pathOf(Lease.method.leaseKeepAlive), "renewals"],
+]);
 
 export type UnaryAnswer = WireResponse | EtcdError | Malformed;
 
@@ -46,6 +53,9 @@ export class ApiHost {
   readonly blocking = new BlockingCalls();
   /** The member as its clients see it. */
   readonly #port: MemberPort;
+  /** The same, with each unary request noted as a client's. */
+  readonly #notedPort: MemberPort;
+  readonly #clients: ClientActivity;
   readonly #member: Pick<Member, "leader" | "isLearner" | "machine">;
   readonly #passwords: PasswordChecker;
   readonly #tokens: SignedTokens | null;
@@ -54,6 +64,7 @@ export class ApiHost {
     parts: {
       readonly driver: MemberDriver;
       readonly port: MemberPort;
+      readonly clients: ClientActivity;
       readonly member: Pick<Member, "leader" | "isLearner" | "machine">;
       readonly callCounts: GrpcCallCounts;
       readonly bcryptCost: number;
@@ -64,6 +75,8 @@ export class ApiHost {
   ) {
     this.driver = parts.driver;
     this.#port = parts.port;
+    this.#clients = parts.clients;
+    this.#notedPort = parts.clients.follow(parts.port);
     this.release = parts.release;
     this.#passwords = new PasswordChecker(
       parts.driver,
@@ -89,9 +102,10 @@ export class ApiHost {
   ): () => void {
     const credentials = this.#verified(clientHeaders.credentials);
     if ("password" in request) return this.#passwords.request(request, credentials, onAnswer);
+    const port = clientHeaders.isViewer ? this.#port : this.#notedPort;
     const send = () => {
-      const requestId = this.#port.request(request, onAnswer, credentials);
-      return () => this.#port.cancel(requestId);
+      const requestId = port.request(request, onAnswer, credentials);
+      return () => port.cancel(requestId);
     };
     // Deno reports sockets in no fixed order, so a peer that has just crashed could still count as connected.
     return isQuorumQuery(request) ? sendAfterIo(send) : send();
@@ -146,7 +160,9 @@ export class ApiHost {
   /** The error for a request that is refused without asking the member, or null. */
   #refusalOf(request: ClientRequest | PasswordRequest, headers: ClientHeaders): EtcdError | null {
     const atLearner = this.#member.isLearner ? refusalAtLearner(request) : null;
-    return atLearner ?? this.#refusalWithoutLeader(headers.requireLeader);
+    if (atLearner !== null || !this.#lacksLeader(headers)) return atLearner;
+    this.#clients.onRefused("password" in request ? null : activityOf(request));
+    return ETCD_ERRORS.noLeader;
   }
 
   /** Opens a streaming or blocking call, or returns an error. */
@@ -155,9 +171,12 @@ export class ApiHost {
     // Since 3.5, learners serve snapshots, so that backups put no load on voters.
     const isBackup = call.path === pathOf(Maintenance.method.snapshot) && this.release !== "3.4";
     if (this.#member.isLearner && !isBackup) return ETCD_ERRORS.notSupportedForLearner;
-    const refusal = this.#refusalWithoutLeader(requireLeader);
-    if (refusal !== null) return refusal;
-    const context = { member: withCredentials(this.#port, this.#verified(credentials)), requireLeader };
+    if (this.#lacksLeader(headers)) {
+      this.#clients.onRefused(STREAM_ACTIVITIES.get(call.path) ?? null);
+      return ETCD_ERRORS.noLeader;
+    }
+    const port = headers.isViewer ? this.#port : this.#clients.follow(this.#port);
+    const context = { member: withCredentials(port, this.#verified(credentials)), requireLeader };
     return call.kind === "unary" ? this.blocking.open(call, context, sink) : openStream(call, context, sink);
   }
 
@@ -171,8 +190,8 @@ export class ApiHost {
     return this.#tokens.credentialsOf(credentials.token);
   }
 
-  #refusalWithoutLeader(requireLeader: boolean): EtcdError | null {
-    return requireLeader && this.#member.leader === null ? ETCD_ERRORS.noLeader : null;
+  #lacksLeader({ requireLeader }: ClientHeaders): boolean {
+    return requireLeader && this.#member.leader === null;
   }
 }
 
@@ -191,6 +210,8 @@ export interface ClientHeaders {
   /** The client refuses responses from a member without a leader. (metadata "hasleader": "true") */
   readonly requireLeader: boolean;
   readonly credentials: Credentials | undefined;
+  /** The live view or `cluster` has sent it, and no program. */
+  readonly isViewer?: boolean;
 }
 
 /**

@@ -6,6 +6,7 @@
 // --max-concurrent-streams applies to all gateway requests together, and further ones wait.
 
 import http from "node:http";
+import { VIEWER_ACCEPTS } from "#core/etcd/api/viewer.ts";
 import { type EtcdError, type GrpcCode, isEtcdError, otherError } from "#core/base/etcd_error.ts";
 import { runToEnd, type Steps } from "#core/base/steps.ts";
 import type { EtcdCall } from "#core/etcd/api/stream_services.ts";
@@ -291,11 +292,12 @@ function clientHeadersOf({ headers }: http.IncomingMessage): ClientHeaders {
   const hasLeader = headers["grpc-metadata-hasleader"];
   const token = headers["grpc-metadata-token"] ?? headers.authorization ??
     headers["grpc-metadata-authorization"];
-  return toClientHeaders({
+  const sent = toClientHeaders({
     hasLeader: typeof hasLeader === "string" ? hasLeader : undefined,
     token: token?.toString(),
     commonName: null,
   });
+  return headers.accept === VIEWER_ACCEPTS ? { ...sent, isViewer: true } : sent;
 }
 
 // --- Bodies in

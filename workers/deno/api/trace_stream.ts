@@ -1,5 +1,5 @@
 // GET /flotilla/trace: a live trace of this member. It sends ten lines of JSON a second until the reader
-// disconnects. It costs nothing without a reader.
+// disconnects. Without a reader, the member only counts what its clients do.
 //
 // Readers do not log in. With --experimental-flotilla-trace and authentication, they get labels without keys
 // and values. Without the flag, they get nothing while authentication is on. No reader gets a value that a
@@ -16,6 +16,7 @@ import { lastSetupIndex, withJoinLeases } from "#core/member/view/setup.ts";
 import { LOG_CELLS_MAX, type LogCell, type MemberView } from "#core/member/view/view.ts";
 import type { Member } from "#core/member/member.ts";
 import { type MemberId, shortId } from "#core/base/ids.ts";
+import type { ClientActivity } from "#core/etcd/activity/client_activity.ts";
 import type { Link } from "#core/etcd/link_faults.ts";
 import { InjectedFaults } from "../peer/injected_faults.ts";
 import { shownCells } from "./trace_cells.ts";
@@ -29,6 +30,13 @@ const WAITING_BYTES_MAX = 256 * 1024;
 const MISSED_BEATS_MAX = 300;
 
 type TracedMember = Pick<Member, "view" | "entryAt" | "machine" | "setWatched">;
+
+interface Options {
+  readonly beatMs?: number;
+  readonly isByDefault?: boolean;
+  readonly faults?: InjectedFaults;
+  readonly clients?: ClientActivity;
+}
 
 interface Reader {
   readonly response: http.ServerResponse;
@@ -44,13 +52,15 @@ export class TraceStream {
   readonly #beatMs: number;
   readonly #isByDefault: boolean;
   readonly #faults: InjectedFaults;
+  readonly #clients: ClientActivity | undefined;
   #elected: TraceStamp["elected"];
 
   constructor(
     member: TracedMember,
     self: MemberId,
-    { beatMs = BEAT_MS, isByDefault = false, faults = new InjectedFaults() } = {},
+    { beatMs = BEAT_MS, isByDefault = false, faults = new InjectedFaults(), clients }: Options = {},
   ) {
+    this.#clients = clients;
     this.#faults = faults;
     this.#isByDefault = isByDefault;
     this.#member = member;
@@ -85,6 +95,7 @@ export class TraceStream {
     const reader: Reader = { response, missed: 0 };
     this.#readers.add(reader);
     this.#member.setWatched(true);
+    this.#clients?.setRead(true);
     this.#timer ??= setInterval(() => this.#beat(), this.#beatMs);
     response.on("close", () => this.#drop(reader));
     response.writeHead(200, { "Content-Type": "application/x-ndjson", "Cache-Control": "no-store" });
@@ -105,6 +116,7 @@ export class TraceStream {
     clearInterval(this.#timer);
     this.#timer = null;
     this.#member.setWatched(false);
+    this.#clients?.setRead(false);
     this.#collector.clear();
   }
 
@@ -116,7 +128,8 @@ export class TraceStream {
     const shownIndex = this.#member.machine.auth.enabled ? 0 : this.#isByDefault ? view.applied : Infinity;
     const log = shownCells(withJoinLeases(view.log), shownIndex, this.#member);
     const setupIndex = lastSetupIndex(this.#oldestCells(view));
-    const beat = JSON.stringify(this.#collector.takeLine({ ...view, log, setupIndex }));
+    const line = this.#collector.takeLine({ ...view, log, setupIndex });
+    const beat = JSON.stringify({ ...line, clients: this.#clients?.takeReport() });
     const stamp = JSON.stringify(this.#stamp());
     for (const reader of this.#readers) {
       const { response } = reader;

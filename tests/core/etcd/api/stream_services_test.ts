@@ -10,67 +10,16 @@ import { ETCD_ERRORS, type EtcdError } from "#core/base/etcd_error.ts";
 import { ETCD_CALLS, type MemberPort } from "#core/etcd/api/stream_services.ts";
 import { withCredentials } from "#core/etcd/api/member_port.ts";
 import { deleteRangeRequest, putRequest, rangeRequest } from "#core/member/kv/requests.ts";
-import { MemberDriver, type OnResponse } from "#core/member/driver.ts";
-import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
-import { Member } from "#core/member/member.ts";
-import { SimDisk } from "#core/cluster/sim/sim_disk.ts";
+import type { OnResponse } from "#core/member/driver.ts";
+import type { ClientRequest } from "#core/member/io.ts";
 import { parseJsonExactly } from "#core/member/wire/json_numbers.ts";
 import type { OpenCall } from "#core/member/wire/rpc.ts";
-import { A, CLUSTER, memberOptions } from "../../member/manual_member.ts";
+import { A, CLUSTER } from "../../member/manual_member.ts";
+import { LoneMember } from "./lone_member.ts";
 
 type Json = { [key: string]: JsonValue };
 
-/** A member that leads alone, behind the driver that every host uses. */
-class TestHost {
-  readonly driver: MemberDriver;
-  readonly member: Member;
-  readonly #pendingTasks: (() => void)[] = [];
-
-  constructor() {
-    const disk = new SimDisk();
-    const recovery = Member.recover(memberOptions(1), disk.image());
-    assert(recovery.kind === "running");
-    this.member = recovery.member;
-    this.driver = new MemberDriver({
-      member: recovery.member,
-      disk: {
-        write: (write, onWritten) => {
-          disk.begin(write);
-          this.#pendingTasks.push(() => {
-            disk.complete(write.writeId);
-            onWritten();
-          });
-        },
-        close: () => {},
-      },
-      network: { send: () => {}, setPeers: () => {}, close: () => {} },
-      schedule: (flush) => this.#pendingTasks.push(flush),
-      onTrace: () => {},
-      onStopped: ({ kind }) => assert.fail(kind),
-    }, recovery.outputs);
-    this.settle();
-    this.driver.request({ kind: "campaign" }, () => {});
-    this.tick();
-    this.tick();
-  }
-
-  /** Carries out everything that is pending. */
-  settle(): void {
-    for (let work = this.#pendingTasks.shift(); work; work = this.#pendingTasks.shift()) work();
-  }
-
-  tick(): void {
-    this.driver.tick();
-    this.settle();
-  }
-
-  ask(request: ClientRequest): ClientResponse {
-    let answer: ClientResponse | null = null;
-    this.driver.request(request, (response) => answer = response);
-    this.settle();
-    return answer!;
-  }
-
+class TestHost extends LoneMember {
   keys(): string[] {
     const answer = this.ask(rangeRequest({ key: utf8(" "), rangeEnd: utf8("~") }));
     assert(answer.kind === "ok" && answer.result.kind === "range");

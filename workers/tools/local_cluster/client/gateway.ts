@@ -1,6 +1,7 @@
 // HTTP requests to a local member, whether Flotilla's or etcd. They use node:http, because fetch would send
 // them to $http_proxy.
 
+import { VIEWER_ACCEPTS } from "#core/etcd/api/viewer.ts";
 import { setTimeout as sleep } from "node:timers/promises";
 import http from "node:http";
 import { text } from "node:stream/consumers";
@@ -58,7 +59,7 @@ export function request(
   const options = {
     agent,
     method: body ? "POST" : "GET",
-    headers: token ? { authorization: token } : {},
+    headers: { accept: VIEWER_ACCEPTS, ...token && { authorization: token } },
   };
   const sent = http.request(url, options, (response) => {
     text(response).then((content) => resolve({ status: response.statusCode!, content }), reject);
