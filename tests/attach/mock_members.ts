@@ -69,8 +69,18 @@ export class MockMembers {
     await this.#page.until("more polls", () => this.#pollCount >= count);
   }
 
+  /** Sends a report on a member's clients. */
+  report(number: number, clients: object): void {
+    this.beat(number, [], [], clients);
+  }
+
   /** Sends the present term and leader on a member's trace stream. */
-  beat(number: number, events: readonly object[] = [], messages: readonly object[] = []): void {
+  beat(
+    number: number,
+    events: readonly object[] = [],
+    messages: readonly object[] = [],
+    clients?: object,
+  ): void {
     const id = String(this.#idAt(number)), view = unknownView({ id, name: `n${id}`, voters: [] });
     const role = number === this.leader ? "leader" : "follower";
     const glance = {
@@ -85,7 +95,7 @@ export class MockMembers {
       utf8(
         `${
           JSON.stringify({
-            beat: { glance, messages, events },
+            beat: { glance, messages, events, clients },
             stamp: { atMs: 0, faults: this.faults.get(number) },
           })
         }\n`,

@@ -30,11 +30,11 @@ export const FAULTS = {
 };
 
 /** @returns the command that starts the Go programs. */
-export async function buildGoPrograms(bench) {
+export async function buildGoPrograms(bench, source = `${HERE}/go/main.go`) {
   const program = `${bench.root}/programs`;
   // The compiler is faster if it collects garbage less often, and a first build compiles all of gRPC.
   const env = { GOPATH: "/usr/share/gocode", GO111MODULE: "off", GOPROXY: "off", GOFLAGS: "", GOGC: "800" };
-  const { code, output } = await bench.run("go", ["build", "-o", program, `${HERE}/go/main.go`], env).ended;
+  const { code, output } = await bench.run("go", ["build", "-o", program, source], env).ended;
   assert.equal(code, 0, output);
   return [program];
 }

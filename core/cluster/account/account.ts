@@ -6,6 +6,7 @@ import { CANCELLED, type TraceEvent } from "../../member/trace.ts";
 import type { ClusterEvent } from "../events.ts";
 import { FOLLOW_UP, isLoad, type OperatorEvent } from "../actions/operator_event.ts";
 import type { ClusterPlan } from "../plan.ts";
+import { ClientLines } from "./client_lines.ts";
 import { Elections } from "./elections.ts";
 import { Faults } from "./faults.ts";
 import { KnownCluster } from "./known_cluster.ts";
@@ -33,6 +34,7 @@ export interface Account {
 /** Folds events into an account, one at a time and with causes before their effects. */
 export class AccountBuilder {
   readonly #ledger = new Ledger();
+  readonly #clients = new ClientLines(this.#ledger);
   readonly #cluster: KnownCluster;
   readonly #faults: Faults;
   readonly #elections: Elections;
@@ -69,6 +71,7 @@ export class AccountBuilder {
     if (this.#ledger.current === 0) this.#start(one);
     this.#faults.advance();
     this.#requests.advance();
+    this.#clients.advance();
     for (const earlier of unnumbered) {
       this.#requests.take(earlier.member, earlier.event);
       this.#logs.take(earlier.member, earlier.event, earlier.atMs);
@@ -89,6 +92,7 @@ export class AccountBuilder {
     const { facts: action, sent, refusal, press } = event;
     this.#ledger.pressId = press?.id;
     if (isLoad(event)) return this.#requests.loads.announce(press?.id);
+    if (event.clients) return this.#clients.take(event.clients);
     if (sent) return this.#requests.send(sent);
     if (action?.kind === "cancel") {
       const { member, requestId } = action;

@@ -11,6 +11,7 @@ import type { SiteLayout } from "../sites/sites.ts";
 import type { ClusterTiming } from "../timing.ts";
 import type { RunViolation } from "../violation.ts";
 import type { Reason } from "../../base/reason.ts";
+import type { ClientRows } from "../clients/client_rows.ts";
 
 /**
  * One clock for the whole cluster: virtualMs = virtualOriginMs + (real - realOriginMs) * scale, unless
@@ -193,6 +194,10 @@ export interface ClusterFrame {
     /** A translated sentence and its detail, where the members report too little for the usual headline. */
     readonly headline?: readonly string[];
     readonly quorum?: ReportedQuorum;
+    /** The members that have clients. */
+    readonly clients?: ReadonlyMap<MemberId, ClientRows>;
+    /** A translated sentence and its detail, while clients are harmed. They go before the cluster's state. */
+    readonly harm?: readonly string[];
     /** The cluster by replies that held at one moment. The usual headline describes this one. */
     readonly agreed?: ClusterFrame;
   };

@@ -35,6 +35,32 @@ pageTest("a watch goes on after Undo, and after a rewind and a branch", "site", 
   await expect(screenOf(page).locator(".out").filter({ hasText: "first" })).toHaveCount(1);
 });
 
+pageTest(
+  "a watch has a box at its member, which shows the changes that a partition keeps from it",
+  "site",
+  async ({ page }) => {
+    await openTerminal(page);
+    await type(page, "watch x");
+    const box = page.locator("[data-clients-of]");
+    await expect(box).toContainText(/watches x\s*up to date/);
+    const name = await box.getAttribute("data-clients-of");
+
+    await page.evaluate(
+      (name) =>
+        Promise.all(
+          flotilla.members().filter((one) => one.name !== name).map((one) => flotilla.cut(name, one.name)),
+        ),
+      name,
+    );
+    await page.waitForFunction((old) => ![old, null].includes(flotilla.leader()), name);
+    await page.evaluate(() => flotilla.put("y", "1").then(() => flotilla.put("x", "1")));
+
+    await expect(page.locator("[data-clients-of].dashed")).toContainText(/watches x\s*1 behind/);
+    await stopOf(page).click();
+    await expect(box).toHaveCount(0);
+  },
+);
+
 pageTest("a put that a change of Timing leaves behind ends, and says why", "site", async ({ page }) => {
   await openTerminal(page);
   await page.getByRole("button", { name: "Timing" }).click();
@@ -137,6 +163,7 @@ pageTest(
     await expectOutput(page, "started");
     await type(page, `lease keep-alive ${lease}`);
     await expectOutput(page, "keepalived");
+    await expect(page.locator("[data-clients-of]")).toContainText(/renews .*✓/);
 
     await page.locator("[data-tool=undo]").click();
 

@@ -48,6 +48,7 @@ import {
 import type { Ballot } from "./connection/trace_watch.svelte.ts";
 import { EventSequencer } from "./events/event_sequencer.ts";
 import { type AlignedReport, isTrace, type Report, ReportAligner } from "./connection/report_aligner.ts";
+import { AttachedClients } from "./connection/attached_clients.svelte.ts";
 import { AgreedReplies } from "./connection/agreed_replies.ts";
 
 const MEMBERS_EVERY_MS = 1_000;
@@ -72,6 +73,7 @@ export class Attachment {
   events: readonly EventEntry[] = $state.raw([]);
   /** The reports to draw, by the keys of the nodes that have any. */
   reports: ReadonlyMap<string, AlignedReport> = $state.raw(new Map());
+  readonly clients = new AttachedClients();
   readonly keptEntries = new KeptEntries();
   /** Grows whenever the page connects or detaches. */
   connectionCount = $state(0);
@@ -238,6 +240,7 @@ export class Attachment {
     this.members = null;
     this.clusterId = null;
     this.events = [];
+    this.clients.clear();
     this.#followedWrites.clear();
     this.keptEntries.clear();
     this.connectionCount += 1;
@@ -308,6 +311,11 @@ export class Attachment {
       if (read.kind !== "ok" || readKeyPage(read.value)?.rows[0]?.value !== request.value) return;
     }
     this.#note(verdictEvent(request, verdict));
+  }
+
+  /** How a lease has ended. Undefined if no leader has reported that, as with etcd. */
+  leaseEnd(leaseId: bigint): "expired" | "revoked" | undefined {
+    return this.clients.leaseEnd(leaseId);
   }
 
   #note(what: ObservedEvent): void {
@@ -493,8 +501,9 @@ export class Attachment {
     );
   }
 
-  #handleBeat({ member, ballots, discarded }: TraceNews, signal: AbortSignal): void {
+  #handleBeat({ member, ballots, discarded, clients }: TraceNews, signal: AbortSignal): void {
     if (signal.aborted) return;
+    if (clients && this.nodes.some(({ id }) => id === member)) this.clients.take(clients);
     this.#alignReports();
     const nameOf = (id: HexId) => nodeNameOf(this.nodes, id);
     for (const { voter, candidate, term, granted, askedBy } of ballots) {
@@ -594,6 +603,8 @@ export class Attachment {
       this.nowMs = Date.now();
       this.#followRunner();
       this.#followWrites();
+      const facts = this.clients.look(this.nodes, (node) => Boolean(this.of(node)?.trace));
+      for (const fact of facts) this.#note({ kind: "clients", fact });
       this.#agree();
       this.#alignReports();
       if (this.#sequencer.awaitsList) this.#wakeMembers.abort();

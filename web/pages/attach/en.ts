@@ -6,6 +6,7 @@ import type { EndpointError } from "./connection/endpoints.ts";
 import type { NoResponse } from "./connection/gateway.ts";
 import { adviceEn } from "./advice/en.ts";
 import { list } from "#web/watch/text/situation_en.ts";
+import type { ClientHarm } from "#core/cluster/clients/client_harm.ts";
 
 const figure = (value: number) => value.toLocaleString("en");
 const counted = (count: number, one: string, many = `${one}s`) =>
@@ -179,6 +180,17 @@ export const attachEn = {
     nobody: ["No response.", "The page keeps retrying, and shows the cluster as soon as a member responds."],
     refused: ["This page is refused.", "A member responds, but needs a flag to admit this page."],
     login: ["Login required.", "The members respond, but show nothing without a login."],
+    harm: (
+      members: readonly string[],
+      { leaseCount, watchCount, hasFailures }: Omit<ClientHarm, "members">,
+    ) => [
+      `The programs that use ${list(members)} are in trouble.`,
+      [
+        leaseCount > 0 && `${leaseCount === 1 ? "One lease is" : `${leaseCount} leases are`} lost.`,
+        watchCount > 0 && `${watchCount === 1 ? "One watch is" : `${watchCount} watches are`} behind.`,
+        hasFailures && "Requests are failing.",
+      ].filter(Boolean).join(" "),
+    ],
     noMajority: "No quorum.",
     noQuorum: (absent: readonly string[], { needed, voters }: { needed: number; voters: number }) => [
       "No quorum.",
@@ -247,9 +259,9 @@ export const attachEn = {
     reports: (name: string) =>
       `${name} reports: term, leader, applied index, revision, database size, members, alarms.`,
     never:
-      "etcd does not report timers, votes, messages, log entries or what is on disk, so they are not drawn.",
+      "etcd does not report timers, votes, messages, log entries, clients or what is on disk, so they are not drawn.",
     untraced:
-      "Start Flotilla’s members with `--experimental-flotilla-trace` to see timers, votes, messages and log entries too.",
+      "Start Flotilla’s members with `--experimental-flotilla-trace` to see timers, votes, messages, log entries and clients too.",
   },
 
   present: { notes: "Right now:", panel: "This panel shows the present, not the moment on the stage." },

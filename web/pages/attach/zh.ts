@@ -145,6 +145,14 @@ export const attachZh: AttachStrings = {
     nobody: ["没有成员响应。", "页面会继续查询。只要有一个成员响应，就显示集群。"],
     refused: ["这个页面被拒绝了。", "成员有响应，但需要加一个参数才会接受这个页面。"],
     login: ["需要登录。", "成员有响应，但登录之后才能查看。"],
+    harm: (members, { leaseCount, watchCount, hasFailures }) => [
+      `使用 ${members.join("、")} 的程序出了问题。`,
+      [
+        leaseCount > 0 && `${leaseCount} 个租约丢了。`,
+        watchCount > 0 && `${watchCount} 个监听落后了。`,
+        hasFailures && "有请求失败。",
+      ].filter(Boolean).join(""),
+    ],
     noMajority: "达不到法定人数。",
     noQuorum: (absent, { needed, voters }) => [
       "达不到法定人数。",
@@ -206,9 +214,9 @@ export const attachZh: AttachStrings = {
     notAsked: "未查询",
     unstarted: "已加入成员列表，还没有启动",
     reports: (name) => `${name} 报告：任期、领导者、已应用索引、修订版本、数据库大小、成员、告警。`,
-    never: "etcd 不报告计时器、投票、消息、日志条目和磁盘内容，所以这里不画。",
+    never: "etcd 不报告计时器、投票、消息、日志条目、客户端和磁盘内容，所以这里不画。",
     untraced:
-      "启动 Flotilla 成员时加上 `--experimental-flotilla-trace`，就还能看到计时器、投票、消息和日志条目。",
+      "启动 Flotilla 成员时加上 `--experimental-flotilla-trace`，就还能看到计时器、投票、消息、日志条目和客户端。",
   },
 
   present: { notes: "当前情况：", panel: "此面板显示的是当前状态，而不是画面中的那一刻。" },

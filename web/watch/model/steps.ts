@@ -21,8 +21,8 @@ const VISIBLE_KINDS: ReadonlySet<ClusterEvent["event"]["kind"]> = new Set(
     "stopped",
   ] as const,
 );
-/** Scripted timers, the streams of the page's own panels, and a summary of earlier events. */
-const HIDDEN_VERBS: ReadonlySet<string> = new Set(["pin", "watch", "cancel", "failedTerms"]);
+/** Scripted timers, the streams of the page's own panels, and summaries of earlier events. */
+const HIDDEN_VERBS: ReadonlySet<string> = new Set(["pin", "watch", "cancel", "failedTerms", "clients"]);
 
 /** The visible changes since `fromMs`, the newest first. */
 export function* changesSince({ archive, unnumbered }: SteppedRun, fromMs: number): Generator<ClusterEvent> {

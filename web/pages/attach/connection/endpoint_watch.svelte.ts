@@ -10,6 +10,7 @@ import { Backoff, pause } from "./pause.ts";
 import { type HexId, readStatus, type Status } from "./responses.ts";
 import { type Ballot, TraceWatch } from "./trace_watch.svelte.ts";
 import type { TraceLine, ViewSummary } from "#core/member/view/trace_line.ts";
+import type { ClientLine } from "#core/cluster/clients/member_clients.ts";
 import { discardedEntries, type EntryRange } from "./discarded_entries.ts";
 import { positionOf } from "./agreed_replies.ts";
 
@@ -38,6 +39,7 @@ export interface TraceNews {
   readonly member: HexId;
   readonly ballots: readonly Ballot[];
   readonly discarded: readonly EntryRange[];
+  readonly clients: ClientLine | null;
 }
 
 export class EndpointWatch {
@@ -187,7 +189,7 @@ export class EndpointWatch {
     this.trace = new TraceWatch(this.gateway, release.trace, {
       signal: this.#signal,
       times: this.times,
-      onBeat: (beat, ballots) => this.#takeBeat(beat, ballots),
+      onBeat: (beat, ballots, clients) => this.#takeBeat(beat, ballots, clients),
       // When a stream ends, /version is read again before another one is opened: the release may have
       // changed. A stream that was refused is not requested again until the member has been silent.
       onEnd: (hasBegun) => {
@@ -197,7 +199,7 @@ export class EndpointWatch {
     });
   }
 
-  #takeBeat(beat: TraceLine, ballots: readonly Ballot[]): void {
+  #takeBeat(beat: TraceLine, ballots: readonly Ballot[], clients: ClientLine | null): void {
     const { glance } = beat;
     const before = this.#lastGlance;
     const hasResumed = !this.answers && Date.now() - this.heardAtMs > POLL_INTERVAL_MS;
@@ -205,7 +207,7 @@ export class EndpointWatch {
     this.heardAtMs = Date.now();
     // The headline and the events come from the polls, and must not lag behind the picture.
     if (hasResumed || glance.leader !== before?.leader) this.retry();
-    this.#onBeat({ member: glance.id, ballots, discarded: discardedEntries(beat, before) });
+    this.#onBeat({ member: glance.id, ballots, clients, discarded: discardedEntries(beat, before) });
   }
 
   /** Metrics, unlike /health, write nothing into the log. */

@@ -1,6 +1,7 @@
 // A client for a member's JSON gateway, which returns failures as values. Browsers hide why a request failed,
 // so the client probes for the reason where it can.
 
+import { VIEWER_ACCEPTS } from "#core/etcd/api/viewer.ts";
 import { withDeadline } from "./deadline.ts";
 import { jsonOf } from "./json_lines.ts";
 import type { Json, NoResponse, Refused, RequestResult } from "./answer.ts";
@@ -16,6 +17,7 @@ const PROBE_MS_MAX = 2_000;
 /** A closed port is probed at most once in this time. */
 const PROBE_EVERY_MS = 10_000;
 
+const OWN_HEADERS = { accept: VIEWER_ACCEPTS };
 const FETCH_DEFAULTS: RequestInit = {
   credentials: "omit",
   referrerPolicy: "no-referrer",
@@ -59,7 +61,7 @@ export class Gateway {
     const init = { method: "POST", body: JSON.stringify(body) };
     const result = await this.#tokens.show(
       path,
-      (headers) => this.#fetchJson(path, { ...init, headers }, msMax),
+      (headers) => this.#fetchJson(path, { ...init, headers: { ...OWN_HEADERS, ...headers } }, msMax),
     );
     if (result.kind === "refused" && needsLogin(result)) this.onAccess(result);
     else if (result.kind === "ok" && path.startsWith("/v3/kv/")) this.onAccess(null);
@@ -87,7 +89,10 @@ export class Gateway {
     init: RequestInit,
     signal: AbortSignal,
   ): Promise<RequestResult<ReadableStream<Uint8Array>>> {
-    return this.#tokens.show(path, (headers) => this.#open(path, { ...init, headers }, signal));
+    return this.#tokens.show(
+      path,
+      (headers) => this.#open(path, { ...init, headers: { ...OWN_HEADERS, ...headers } }, signal),
+    );
   }
 
   async #open(

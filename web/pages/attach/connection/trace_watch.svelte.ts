@@ -8,6 +8,8 @@ import type {
   TraceStamp,
   ViewSummary,
 } from "#core/member/view/trace_line.ts";
+import type { ClientLine } from "#core/cluster/clients/member_clients.ts";
+import { ACTIVITIES, type ClientReport } from "#core/member/view/client_report.ts";
 import type { Gateway } from "./gateway.ts";
 import type { Rate } from "./link_rates.ts";
 import { readLines } from "./json_lines.ts";
@@ -29,6 +31,9 @@ export interface Ballot {
   readonly askedBy?: HexId | undefined;
 }
 
+/** @param clients null if the member reports none. */
+type OnBeat = (beat: TraceLine, ballots: readonly Ballot[], clients: ClientLine | null) => void;
+
 export class TraceWatch {
   /** The member's newest state; null before the first beat. */
   glance: ViewSummary | null = $state.raw(null);
@@ -39,7 +44,7 @@ export class TraceWatch {
   readonly #times: MemberTimes;
   #counts: { readonly atMs: number; readonly messages: readonly MessageCount[] }[] = [];
   #beganAtMs = 0;
-  readonly #onBeat: (beat: TraceLine, ballots: readonly Ballot[]) => void;
+  readonly #onBeat: OnBeat;
 
   /**
    * @param signal ends the stream.
@@ -51,7 +56,7 @@ export class TraceWatch {
     options: {
       readonly signal: AbortSignal;
       readonly times: MemberTimes;
-      readonly onBeat: (beat: TraceLine, ballots: readonly Ballot[]) => void;
+      readonly onBeat: OnBeat;
       readonly onEnd: (hasBegun: boolean) => void;
     },
   ) {
@@ -70,12 +75,20 @@ export class TraceWatch {
       const stamp = parseStamp(line["stamp"]);
       if (stamp !== null) this.#times.take(stamp, Date.now());
       if (JSON.stringify(stamp?.faults) !== JSON.stringify(this.faults)) this.faults = stamp?.faults;
-      this.#applyBeat(beat, performance.now());
+      const clients = isClientReport(beat.clients) ? beat.clients : null;
+      const followsGap = this.glance === null || Boolean(line["missed"]);
+      const ballots = this.#applyBeat(beat, performance.now());
+      this.#onBeat(
+        beat,
+        ballots,
+        clients && { glance: beat.glance, clients, sentAtMs: stamp?.atMs ?? 0, followsGap },
+      );
       return true;
     });
   }
 
-  #applyBeat(beat: TraceLine, nowMs: number): void {
+  /** @returns the new votes. */
+  #applyBeat(beat: TraceLine, nowMs: number): readonly Ballot[] {
     this.glance = beat.glance;
     this.#counts.push({ atMs: nowMs, messages: beat.messages });
     while (this.#counts[0]!.atMs < nowMs - RATE_SPAN_MS) this.#counts.shift();
@@ -87,7 +100,7 @@ export class TraceWatch {
     if (fresh.length > 0 || this.ballots.some(({ atMs }) => atMs < Date.now() - VOTES_STAY_MS)) {
       this.ballots = [...this.ballots, ...fresh].filter(({ atMs }) => atMs >= Date.now() - VOTES_STAY_MS);
     }
-    this.#onBeat(beat, fresh);
+    return fresh;
   }
 }
 
@@ -137,4 +150,10 @@ function parseBeat(value: unknown): TraceLine | null {
     typeof glance.timer === "object" && glance.timer !== null &&
     [glance.log, glance.votes, glance.heard, beat?.messages, beat?.events].every(Array.isArray);
   return isValid ? value as TraceLine : null;
+}
+
+function isClientReport(value: Partial<ClientReport> | undefined): value is ClientReport {
+  const { leases, watches, endedWatches, endedLeases, changes, requests } = value ?? {};
+  return [leases, watches, endedWatches, endedLeases, changes].every(Array.isArray) &&
+    ACTIVITIES.every((activity) => typeof requests?.[activity]?.served === "number");
 }

@@ -55,7 +55,8 @@ export class EventSequencer {
 
   /** Adds an event that no reading shows. */
   add(atMs: number, what: ObservedEvent): void {
-    if (this.entries.length > 0 && EFFECTS.includes(what.kind)) this.#effectAtMs ??= atMs;
+    const followsSilence = what.kind === "clients" && ["silent", "moved"].includes(what.fact.kind);
+    if (this.entries.length > 0 && (followsSilence || EFFECTS.includes(what.kind))) this.#effectAtMs ??= atMs;
     if (this.isWaiting) this.#waiting.push({ atMs, what });
     else this.#observer.add(atMs, what);
   }

@@ -21,6 +21,7 @@ const ABOUT_REQUESTS: readonly ObservedEvent["kind"][] = [
   "readFailed",
   "deleted",
   "deleteFailed",
+  "clients",
 ];
 
 export class ObservedArchive {
@@ -28,7 +29,7 @@ export class ObservedArchive {
   readonly events: ClusterEvent[] = [];
   /** The time of the first event that the last call of `take` added. */
   newsSinceMs = 0;
-  /** The time of the last event that is not about a request of this page. */
+  /** The time of the last event that is not about a request. */
   changedAtMs = 0;
   /** Every member that was ever listed, since events go on naming a removed one. */
   former: readonly Named[] = [];
@@ -71,6 +72,9 @@ export class ObservedArchive {
       }
       return linkActions(before, { cuts: this.#cuts, ids })
         .map((action) => ({ member: null, event: operatorEvent(action, nameOf) }));
+    }
+    if (what.kind === "clients") {
+      return [{ member: null, event: { kind: "operator", verb: what.kind, names: [], clients: what.fact } }];
     }
     if (what.kind === "leads") {
       const member = idOf(what.name);

@@ -2,6 +2,7 @@
 // members that fell silent, members that were added or removed. Times are milliseconds since the epoch, by
 // the page's own clock.
 
+import type { ClientFact } from "#core/cluster/clients/client_facts.ts";
 import type { LinkCut } from "#core/cluster/network/links.ts";
 import { type AttachedNode, isUnnamed, type Leadership } from "../connection/attached_nodes.ts";
 import type { HexId } from "../connection/responses.ts";
@@ -42,6 +43,7 @@ export type ObservedEvent =
   }
   /** The leader `name` has transferred its leadership. `words` are its successor and the new term. */
   | { readonly kind: "handedOver"; readonly name: string; readonly words: readonly string[] }
+  | { readonly kind: "clients"; readonly fact: ClientFact }
   | { readonly kind: "noLeader" }
   /** No member reports its status. The cluster may still have a leader. */
   | { readonly kind: "leaderUnknown" }

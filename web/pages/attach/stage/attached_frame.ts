@@ -2,6 +2,7 @@
 // draw it.
 
 import type { MemberId } from "#core/base/ids.ts";
+import { clientHarm } from "#core/cluster/clients/client_harm.ts";
 import type { ClusterFrame, HostedMember, MemberReport } from "#core/cluster/frame/frame.ts";
 import { unknownView } from "#core/cluster/frame/unknown_view.ts";
 import type { MemberView } from "#core/member/view/view.ts";
@@ -12,6 +13,7 @@ import type { EndpointWatch } from "../connection/endpoint_watch.svelte.ts";
 import { hostOf } from "../connection/endpoints.ts";
 import { labelOf, reportedRole } from "../connection/member_reading.ts";
 import { type AlignedReport, drawnCommit, isTrace } from "../connection/report_aligner.ts";
+import { nodeNameOf } from "../events/observed_events.ts";
 import { withLinkFaults } from "../local/injected_faults.ts";
 import { plannedTiming } from "#core/cluster/timing.ts";
 
@@ -21,7 +23,7 @@ export function attachedFrame(
   text: AttachStrings,
   said: Pick<NonNullable<ClusterFrame["reported"]>, "headline" | "quorum" | "agreed"> = {},
 ): ClusterFrame {
-  const { nodes, leader, nowMs } = attachment;
+  const { nodes, leader, nowMs, clients: { boxes: clients } } = attachment;
   const members = nodes.map((node): HostedMember => {
     const reports = { watch: attachment.of(node), aligned: attachment.reports.get(node.key) };
     return {
@@ -30,9 +32,11 @@ export function attachedFrame(
       report: withKnownCause(reportOf(node, reports, { nowMs, text }), causeOf(node, attachment, text)),
     };
   });
+  const harm = clientHarm(clients);
   return frameOf(attachment, members, {
     hasLeader: leader !== null,
-
+    clients,
+    ...harm && { harm: text.words.harm(harm.members.map((id) => nodeNameOf(nodes, id)).sort(), harm) },
     ...said,
   });
 }

@@ -7,6 +7,7 @@ import { longName } from "#core/teaching/lessons/mod.ts";
 import type { Client } from "#core/teaching/lessons/scene/clients.ts";
 import type { Scene } from "#core/teaching/lessons/scene/scene.ts";
 import { getPage } from "#web/app/page.svelte.ts";
+import ClientBox from "#web/kit/ClientBox.svelte";
 import { wordWidth } from "#web/kit/geometry/text_fit.ts";
 import type { SceneStrings } from "./en.ts";
 import { sideBySide } from "./row_layout.ts";
@@ -53,6 +54,9 @@ function describe(client: Client) {
   return {
     ...words,
     isEarlier,
+    isTroubled: words.state === "failed" || words.state === "stale",
+    // A watch waits all the time.
+    isBlocked: words.state === "waiting" && "operation" in client,
     key: client.kind + member,
     member,
     name,
@@ -64,7 +68,7 @@ function describe(client: Client) {
 </script>
 
 <div class={["clients relative no-shrink", { compact: layout.isCompact }]} style:height="{height}px">
-  {#each clients as { key, member, name, label, request, response, state, isEarlier, x }, at (key)}
+  {#each clients as { key, member, name, label, request, response, state, isEarlier, isTroubled, isBlocked, x }, at (key)}
     {const { left, right } = $derived(boxes[at]!)}
     {const fromX = $derived(Math.min(Math.max(x, left + fontSize), right - fontSize))}
     {const line = $derived(`M${fromX} ${bottom}L${x} ${memberTop}`)}
@@ -76,19 +80,17 @@ function describe(client: Client) {
       <path class="line" d={line} />
       {#key label}{#if untrack(() => isMoving)}<path class="dot" d={line} pathLength="1" />{/if}{/key}
     </svg>
-    <div
-      class={["client text-center", state, { earlier: isEarlier }]}
+    <ClientBox
+      name={isEarlier ? text.earlier(name) : name}
+      rows={[{ what: request, state: SIGNS[state] + response, isTroubled }]}
+      isDashed={isTroubled || isBlocked}
+      isFaint={isEarlier}
+      isStacked
       role="img"
       aria-label={label}
       title={label}
       data-client={member}
-      style:left="{left}px"
-      style:width="{right - left}px"
-      style:bottom="{height - bottom}px">
-      <small class="muted nowrap">{isEarlier ? text.earlier(name) : name}</small>
-      <p class="bold">{request}</p>
-      <p class="response">{SIGNS[state]}{response}</p>
-    </div>
+      style="top: 0.45em; left: {left}px; width: {right - left}px; bottom: {height - bottom}px" />
   {/each}
 </div>
 
@@ -126,46 +128,7 @@ svg {
     stroke-dashoffset: -1;
   }
 }
-.client {
-  position: absolute;
-  top: 0.45em;
-  display: grid;
-  align-content: center;
-  padding: var(--s-4) var(--s-4) 0;
-  border: 1.5px solid var(--ink);
-  border-radius: var(--r-md);
-  line-height: 1.3;
-}
-.client.earlier {
-  border-color: var(--ink-4);
-  color: var(--ink-2);
-}
-.client.waiting {
-  border-style: dashed;
-}
-small {
-  position: absolute;
-  top: -0.65em;
-  left: var(--s-6);
-  padding-inline: var(--s-4);
-  background: var(--panel);
-  font-size: var(--t-sm);
-  line-height: 1;
-}
-.compact small {
-  font-size: var(--t-mark);
-}
-p {
-  overflow: hidden;
-  text-overflow: ellipsis;
-  white-space: nowrap;
-}
-:is(.idle, .waiting) .response {
-  color: var(--ink-2);
-}
-:is(.failed, .stale) .response {
-  border-radius: var(--r-sm);
-  background: var(--ink-2);
-  color: var(--panel);
+.clients:not(.compact) {
+  --client-name-size: var(--t-sm);
 }
 </style>

@@ -9,7 +9,7 @@ let { words, names }: { readonly words: readonly Word[]; readonly names: readonl
 /** In reading order. */
 const IN_LABEL: readonly WordKind[] = ["name", "leader", "role", "follower", "fault", "vote", "note"];
 /** These are drawn by their own components. */
-const DRAWN_ELSEWHERE: readonly WordKind[] = ["copy", "client", "caption"];
+const DRAWN_ELSEWHERE: readonly WordKind[] = ["copy", "client", "clients", "caption"];
 
 const leads = $derived(
   words

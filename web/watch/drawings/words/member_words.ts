@@ -136,6 +136,34 @@ export class MemberWords {
     };
   }
 
+  /**
+   * The room for the box of its clients: with its rows if they fit, or else as a count. The size does not depend on
+   * the text, which changes every second.
+   */
+  clients(rowCount: number): Wish[] {
+    const { ground } = this.#board;
+    const place = ground.layout.places[this.#index]!;
+    const boxOf = (fontSize: number, widthEm: number, rows: number): Block => {
+      const size = {
+        width: Math.round(fontSize * widthEm),
+        height: rows * Math.round(fontSize * 1.3 + 2) + 20,
+      };
+      return { ...size, lines: [{ ...size, text: "", fontSize, style: "plain" }] };
+    };
+    const blocks = [boxOf(this.#sizes.note, 18, rowCount), boxOf(FONT_SIZE_MIN, 17, rowCount)];
+    const crossing: Spots = (size) => [...this.#apart(size)].map((spot) => ({ ...spot, mayCross: true }));
+    const listing = [this.#apart, crossing].flatMap((spots) => blocks.map((block) => ({ block, spots })));
+    const block = boxOf(FONT_SIZE_MIN, 5, 1);
+    const counting = [this.#apart, crossing, () => anywhere(place, ground)].map((spots) => ({
+      block,
+      spots,
+    }));
+    return [
+      ...rowCount > 0 ? [this.#wish("clients", listing)] : [],
+      { ...this.#wish("clients", counting), detail: "count" },
+    ];
+  }
+
   /** One `Wish` for each wording, the longest first. */
   message({ kind, wordings }: MessageFacts): Wish[] {
     const key = `message ${this.#index} ${wordings[0]}`;

@@ -9,6 +9,9 @@ import { MemberWords } from "./member_words.ts";
 import { placeNames } from "./names.ts";
 import type { Ground, MeasureText, StageFacts, Word } from "./word.ts";
 
+/** With more members, a box of clients is only a count. */
+const LISTING_MEMBERS_MAX = 5;
+
 export function placeWords(facts: StageFacts, ground: Ground, measure: MeasureText): readonly Word[] {
   const { links = [], requests = [], clients = [], messages = [], quorum } = facts;
   const board = new Board(ground);
@@ -32,6 +35,13 @@ export function placeWords(facts: StageFacts, ground: Ground, measure: MeasureTe
   if (!ground.sites) unusualRoles.push(...placeRoles("other"));
   for (const { member, words } of members) if (member.vote) board.place(words.vote(member.vote));
   if (ground.sites) unusualRoles.push(...placeRoles("other"));
+
+  const hasRoomForRows = members.length <= LISTING_MEMBERS_MAX && ["large", "tablet"].includes(ground.form);
+  for (const { member: { clientRowCount = 0 }, words } of members) {
+    if (clientRowCount > 0) {
+      words.clients(hasRoomForRows ? clientRowCount : 0).some((wish) => board.place(wish));
+    }
+  }
 
   for (const trip of roundTrips(ground, measure)) board.place(trip);
   for (const link of links) if (link.wall) board.place(linkWord(link, ground, measure));

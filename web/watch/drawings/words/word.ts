@@ -33,6 +33,8 @@ export interface MemberFacts {
   /** Its applied value, and the label of its copy of the newest write. */
   readonly value?: { readonly whole: string; readonly wordings: Wordings } | null;
   readonly copy?: string | null;
+  /** The rows in the box of its clients. */
+  readonly clientRowCount?: number;
 }
 
 export interface LinkFacts {
@@ -98,6 +100,7 @@ export const RANKS = {
   vote: 2,
   role: 3,
   value: 3,
+  clients: 3,
   request: 4,
   client: 4,
   copy: 5,
@@ -137,6 +140,6 @@ export interface Word {
   readonly lines: Block["lines"];
   /** Connects a distant word to its subject. */
   readonly lead: Segment | null;
-  /** A request's outcome, a message's kind, a whole value, or "removed" for a name. */
+  /** A request's outcome, a message's kind, a whole value, "removed" for a name, or "count" for a small box. */
   readonly detail: string | null;
 }

@@ -3,6 +3,7 @@
 
 import type { Line, Section } from "#core/cluster/account/lines.ts";
 import { STORM_COUNT_MIN } from "#core/cluster/account/storms.ts";
+import { isLoss } from "#core/cluster/clients/client_facts.ts";
 import { plain } from "#web/text/rich.ts";
 import type { Phrasing } from "#web/watch/text/account/phrasing.ts";
 import { coveredLineIds, seriesOf } from "./rows.ts";
@@ -72,9 +73,12 @@ export class News {
   }
 }
 
-/** A refused connection stays open until the next event, which a cluster that is down never has. */
+/**
+ * A refused connection stays open until the next event, which a cluster that is down never has. A line about
+ * clients is heard once, and then counts up.
+ */
 function isSpoken(line: Line): boolean {
-  return !line.isOpen || line.outcome.kind === "failed" || isOpenStorm(line);
+  return !line.isOpen || ["failed", "clients"].includes(line.outcome.kind) || isOpenStorm(line);
 }
 
 function isOpenStorm(item: Item): item is Line {
@@ -98,6 +102,7 @@ function isRequest(item: Item): boolean {
 function isVital(item: Item): boolean {
   if ("heading" in item) return !isRequest(item);
   const { outcome } = item;
+  if (outcome.kind === "clients") return isLoss(outcome.fact);
   if (outcome.kind === "election") return outcome.result.kind === "won";
   return ["leads", "noQuorum", "failedElections", "replacedLeaders", "lost", "destroyed"].includes(
     outcome.kind,

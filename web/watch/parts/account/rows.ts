@@ -3,6 +3,7 @@
 
 import type { Chapter } from "#core/cluster/account/chapters.ts";
 import type { Line, Section } from "#core/cluster/account/lines.ts";
+import { isLoss } from "#core/cluster/clients/client_facts.ts";
 
 export type Row<C> = C | { readonly id: string; readonly foldedCount: number };
 
@@ -66,11 +67,13 @@ export function coveredLineIds(sections: readonly Section[], shownMs: number): R
   return new Set(covers);
 }
 
-/** The lines that stand for an earlier chapter: its storms, its last won election, and those that are still open. */
+/** The lines that stand for an earlier chapter: storms, clients' losses, the last won election, and open lines. */
 export function mainLines({ sections }: Chapter): readonly Line[] {
   const lines = sections.flatMap((one) => one.lines);
   const won = lines.findLast(({ outcome }) =>
     outcome.kind === "leads" || (outcome.kind === "election" && outcome.result.kind === "won")
   );
-  return lines.filter((line) => line === won || line.isOpen || "covers" in line.outcome);
+  const isMain = ({ outcome }: Line) =>
+    "covers" in outcome || (outcome.kind === "clients" && isLoss(outcome.fact));
+  return lines.filter((line) => line === won || line.isOpen || isMain(line));
 }

@@ -6,12 +6,20 @@ import type { Strings } from "#web/text/en.ts";
 import { type Rich, splitAfterSentence } from "#web/text/rich.ts";
 import { workingLeader } from "#core/cluster/frame/reading.ts";
 
+interface Headline {
+  readonly lines: readonly Rich[];
+  readonly detail: Rich;
+}
+
 /** @param hidesQuorum a lesson is asking which side has the quorum. */
-export function headlineOf(
-  shown: ClusterFrame,
-  { situation, watch }: Strings,
-  hidesQuorum = false,
-): { readonly lines: readonly Rich[]; readonly detail: Rich } {
+export function headlineOf(shown: ClusterFrame, text: Strings, hidesQuorum = false): Headline {
+  const cluster = clusterHeadline(shown, text, hidesQuorum);
+  const [harm, losses = ""] = shown.reported?.harm ?? [];
+  if (harm === undefined) return cluster;
+  return { lines: [[harm]], detail: [losses, ...cluster.lines.flatMap((line) => [" ", ...line])] };
+}
+
+function clusterHeadline(shown: ClusterFrame, { situation, watch }: Strings, hidesQuorum: boolean): Headline {
   const [said, detailSaid = ""] = shown.reported?.headline ?? [];
   if (said !== undefined) return { lines: [[said]], detail: [detailSaid] };
   const frame = shown.reported?.agreed ?? shown;

@@ -43,6 +43,9 @@ const words: Partial<Record<Mark, string>> = $derived({
     <text class={["disc-number text-middle", { stopped: isUnheard }]} y="4.5" font-size="13">
       {isUnheard ? "?" : 2}
     </text>
+  {:else if mark === "clients"}
+    <rect class="ink-line" x="-26" y="-9" width="23" height="18" rx="4" fill="none" />
+    <rect class="ink-line" x="3" y="-9" width="23" height="18" rx="4" fill="none" stroke-dasharray="4 3" />
   {:else if mark === "timer"}
     <circle class="timer-track" r="10" stroke-width="3" />
     <path class="timer-arc" d={arcPath(ORIGIN, 10, 20, 270)} stroke-width="3" />

@@ -8,6 +8,8 @@ export const legendEn = {
     title: "A real cluster",
     marks: {
       rate: "Messages of that kind per second",
+      clients:
+        "The programs that use a member. Dashed: they are in trouble. etcd does not report its clients",
       unheard: "No response: stopped or unreachable",
       noTimer: "Dotted ring: the timer is not reported",
       older: "An older report: the member has moved on since",

@@ -7,6 +7,7 @@ export const legendZh: typeof legendEn = {
     title: "真实集群",
     marks: {
       rate: "这种消息每秒有多少条",
+      clients: "使用这个成员的程序。虚线表示它们出了问题。etcd 不报告客户端",
       unheard: "没有响应：已停止，或者无法到达",
       noTimer: "虚线圆环：没有报告计时器",
       older: "较旧的报告：该成员此后已有新的进展",

@@ -27,7 +27,9 @@ import { getPage } from "#web/app/page.svelte.ts";
 import HatchPattern from "#web/kit/HatchPattern.svelte";
 import { belongsTo } from "./step_messages.ts";
 import { ownRequests } from "./client_boxes.ts";
-import ClientBox from "./ClientBox.svelte";
+import MemberClients from "./MemberClients.svelte";
+import SideClients from "./SideClients.svelte";
+import { terminalClients } from "./terminal_clients.ts";
 import KnifeHint from "./KnifeHint.svelte";
 import { shownClients } from "./shown_clients.ts";
 import { stageFacts } from "./stage_facts.ts";
@@ -183,6 +185,9 @@ function hasLabel(flight: Flight): boolean {
 }
 
 const clients = $derived.by(withStableIdentity(() => (wideForm ? shownClients(session, width) : [])));
+const memberClients = $derived(
+  display.frame.reported?.clients ?? terminalClients(display.moment, session.clients.watches),
+);
 // The words are placed again only when one of these two changes.
 const facts = $derived.by(
   withStableIdentity((): StageFacts => {
@@ -195,6 +200,7 @@ const facts = $derived.by(
       text: page.text,
       flights: flights.filter(hasLabel),
       write: copiedWrite,
+      clients: memberClients,
     };
     return {
       ...stageFacts(frame, shown),
@@ -276,7 +282,7 @@ $effect(() => {
       {/each}
     {/if}
     {#if isReady}
-      <ClientBox {clients} {words} {layout} />
+      <SideClients {clients} {words} {layout} />
       {#each drawnBundles as bundle (bundle.key)}
         <Message
           flight={bundle.lead}
@@ -299,6 +305,11 @@ $effect(() => {
       {#if svg && form !== "hero"}<StageStroke {layout} {sited} {svg} />{/if}
     {/if}
   </svg>
+  {#each words.filter(({ kind }) => kind === "clients") as word (word.key)}
+    {const member = $derived(members[word.member!])}
+    {const clients = $derived(member && memberClients.get(member.id))}
+    {#if member && clients}<MemberClients {clients} member={member.name} {word} />{/if}
+  {/each}
   {#if panels.tool === "knife"}<KnifeHint />{/if}
   <!-- These layouts have no account, and perhaps no log, that counts the disks. Sites leave no corner free. -->
   {#if copiedWrite && !sited && (form === "strip" || form === "embed")}<div class="gauge">

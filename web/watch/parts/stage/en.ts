@@ -1,7 +1,9 @@
 // The texts of the stage in English.
 
+import type { RowState } from "#core/cluster/clients/client_rows.ts";
 import type { Flight } from "#core/cluster/frame/frame.ts";
 import type { LinkQuality } from "#core/cluster/network/links.ts";
+import type { Activity } from "#core/member/view/client_report.ts";
 import { flightsEn, flightText } from "#web/watch/text/flights_en.ts";
 
 const peers = (names: readonly string[]) =>
@@ -93,6 +95,34 @@ export const stageEn = {
       label: (count: number, size: number) => `On ${count} of ${size} disks`,
       quorum: "quorum",
       committed: "committed",
+    },
+    /** The box of a member's clients. */
+    clients: {
+      name: "clients",
+      old: "clients, last seen",
+      of: (member: string, isOld: boolean) => `Clients of ${member}${isOld ? ", last seen" : ""}`,
+      more: (count: number) => `and ${count} more`,
+      others: (count: number) => `${count} more`,
+      activity(activity: Activity, name: string | null, count: number): string {
+        if (activity === "renewals") return `renews ${name ?? (count === 1 ? "1 lease" : `${count} leases`)}`;
+        if (activity !== "watches") return activity;
+        if (count === 1) return name === null ? "1 watch" : `watches ${name}`;
+        return name === null ? `${count} watches` : `${count}× watches ${name}`;
+      },
+      states: {
+        expired: () => "✕ expired",
+        gone: () => "✕ lease gone",
+        behind: (count) => `${count ?? ""} behind`.trim(),
+        atLeastBehind: (count) => count ? `${count}+ behind` : "behind",
+        mayBeBehind: () => "may be behind",
+        failed: (count) => `✕ ${count ? `${count} ` : ""}failed`,
+        waiting: (seconds) => seconds ? `waiting ${seconds} s` : "waiting",
+        slow: () => "reads slowly",
+        ended: () => "ended",
+        renewed: (seconds) => seconds === undefined ? "✓" : `✓ ${seconds} s ago`,
+        current: () => "up to date",
+        rate: (count) => `${count} a second`,
+      } as Readonly<Record<RowState["kind"], (amount?: number) => string>>,
     },
     waterLabel: (count: number, size: number) => `quorum, ${count} of ${size}`,
     cut: "cut",

@@ -1,5 +1,7 @@
 // Extracts from a frame the facts that the stage shows.
 
+import type { MemberId } from "#core/base/ids.ts";
+import { type ClientRows, summaryOf } from "#core/cluster/clients/client_rows.ts";
 import type { ClusterFrame, Flight } from "#core/cluster/frame/frame.ts";
 import { drawnRole, isRemoved } from "#core/cluster/frame/reading.ts";
 import { SHOWN_KEY } from "#core/member/view/view.ts";
@@ -24,6 +26,7 @@ export interface Shown extends Pick<Ground, "form"> {
   readonly requests: readonly OwnRequest[];
   /** Null if the discs have no copies. */
   readonly write: WriteProgress | null;
+  readonly clients?: ReadonlyMap<MemberId, ClientRows>;
 }
 
 export function stageFacts(frame: ClusterFrame, shown: Shown): StageFacts {
@@ -45,6 +48,7 @@ export function stageFacts(frame: ClusterFrame, shown: Shown): StageFacts {
       notes: form === "strip" ? [] : [...notesOf(frame, member, text.stage), ...timerNotes],
       value: value === null ? null : { whole: value, wordings: valueWordings(value, text) },
       copy: write !== null && shownCopy(write, index) !== null ? write.label : null,
+      clientRowCount: rowCountOf(shown.clients?.get(member.id)),
     };
   });
   return {
@@ -53,6 +57,11 @@ export function stageFacts(frame: ClusterFrame, shown: Shown): StageFacts {
     requests: shown.requests.flatMap((request) => requestFacts(request, frame, text)),
     messages: form === "strip" ? [] : messageFacts(frame, shown),
   };
+}
+
+function rowCountOf(clients: ClientRows | undefined): number {
+  const { shown, moreCount } = summaryOf(clients?.rows ?? []);
+  return shown.length + Math.min(moreCount, 1);
 }
 
 function valueWordings(value: string, { watch }: Strings): string[] {

@@ -87,6 +87,32 @@ export const stageZh: typeof stageEn = {
       quorum: "多数",
       committed: "已提交",
     },
+    clients: {
+      name: "客户端",
+      old: "客户端（最后所见）",
+      of: (member, isOld) => `${member} 的客户端${isOld ? "（最后所见）" : ""}`,
+      more: (count) => `还有 ${count} 项`,
+      others: (count) => `另外 ${count} 项`,
+      activity(activity, name, count) {
+        if (activity === "renewals") return `续期 ${name ?? `${count} 个租约`}`;
+        if (activity !== "watches") return activity === "reads" ? "读取" : "写入";
+        return name === null ? `${count} 个监听` : `${count > 1 ? `${count}× ` : ""}监听 ${name}`;
+      },
+      states: {
+        expired: () => "✕ 已过期",
+        gone: () => "✕ 租约已失效",
+        behind: (count) => count ? `落后 ${count} 条` : "落后",
+        atLeastBehind: (count) => count ? `落后 ${count}+ 条` : "落后",
+        mayBeBehind: () => "可能落后",
+        failed: (count) => `✕ ${count ? `${count} 次` : ""}失败`,
+        waiting: (seconds) => seconds ? `已等 ${seconds} 秒` : "等待中",
+        slow: () => "接收太慢",
+        ended: () => "已结束",
+        renewed: (seconds) => seconds === undefined ? "✓" : `✓ ${seconds} 秒前`,
+        current: () => "已同步",
+        rate: (count) => `每秒 ${count} 次`,
+      },
+    },
     waterLabel: (count, size) => `法定人数，${count} / ${size}`,
     cut: "断开",
     oneWay: "单向",

@@ -1,9 +1,11 @@
 // Sends the requests of this page's clients: the buttons and forms, the terminal and the load.
 
 import { isEtcdError } from "#core/base/etcd_error.ts";
+import type { MemberId } from "#core/base/ids.ts";
 import type { Press } from "#core/cluster/actions/operator_event.ts";
 import { demandMember } from "#core/cluster/frame/reading.ts";
 import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
+import type { KeySpan } from "#core/member/kv/key_text.ts";
 import type { Page } from "#web/app/page.svelte.ts";
 import type { Player } from "../player/player.svelte.ts";
 import type { Presses } from "../player/presses.ts";
@@ -17,6 +19,10 @@ export interface OpenWatch {
   readonly client: string;
   /** The watched keys, as they were typed. */
   readonly what: string;
+  readonly member: MemberId;
+  readonly range: KeySpan;
+  /** The virtual time at which it was opened. */
+  readonly sinceMs: number;
   /** Revision of the newest change that the watch has delivered; 0 before the first. */
   readonly lastRevision: number;
 }

@@ -18,6 +18,7 @@ import type {
 import type { LogPosition } from "#core/member/raft/log_position.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
 import { reasonText } from "#core/member/trace_text.ts";
+import { clientWhy } from "./clients_en.ts";
 import { stormWhy } from "./storm_en.ts";
 import { deciderOf, type Names, refusalOf } from "./words.ts";
 
@@ -64,6 +65,7 @@ const quorum = ({ needed, parts }: Tally) =>
 export function why(outcome: Outcome, n: Names): string {
   return byKind({
     election: (one) => election(one, n),
+    clients: ({ fact }) => clientWhy(fact, n),
     failedElections: (one) => stormWhy(one, n),
     replacedLeaders: (one) => stormWhy(one, n),
     minority: ({ member, isPreVote, tally }) =>

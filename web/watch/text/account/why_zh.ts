@@ -19,6 +19,7 @@ import { sentenceOf } from "#core/cluster/sentences/sentences.ts";
 import { CHINESE } from "#core/cluster/sentences/sentences_zh.ts";
 import type { LogPosition } from "#core/member/raft/log_position.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
+import { clientWhy } from "./clients_zh.ts";
 import { stormWhy } from "./storm_zh.ts";
 import { deciderOf, type Names, refusalOf } from "./words.ts";
 
@@ -58,6 +59,7 @@ const quorum = ({ needed, parts }: Tally) =>
 export function why(outcome: Outcome, n: Names): string {
   return byKind({
     election: (one) => election(one, n),
+    clients: ({ fact }) => clientWhy(fact, n),
     failedElections: (one) => stormWhy(one, n),
     replacedLeaders: (one) => stormWhy(one, n),
     minority: ({ member, isPreVote, tally }) =>

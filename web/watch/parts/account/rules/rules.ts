@@ -146,6 +146,7 @@ export function rulesOf(outcome: Outcome): readonly RuleName[] {
         noQuorum: ["majority"],
         recovered: ["persist"],
         stopped: [],
+        clients: [],
         notStarted: ["persist"],
         uncommitted: ["commit"],
         lost: ["conflict", "upToDate"],

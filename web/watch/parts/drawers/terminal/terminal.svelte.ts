@@ -5,6 +5,7 @@ import { assert, violated } from "#core/base/assert.ts";
 import { fromUtf8 } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import type { ClientRequest } from "#core/member/io.ts";
+import { keySpanOf } from "#core/member/kv/key_text.ts";
 import {
   complete,
   type CtlAnswer,
@@ -462,7 +463,15 @@ export class Terminal extends LineInput {
     };
     if (member === null) return end(this.#text.noEndpoint(endpoint));
     try {
-      const note = { id: this.#nextWatchId++, client: "shell", what: fromUtf8(create.key), lastRevision: 0 };
+      const note = {
+        id: this.#nextWatchId++,
+        client: "shell",
+        what: fromUtf8(create.key),
+        member: member.id,
+        range: keySpanOf(create.key, create.rangeEnd),
+        sinceMs: this.#deps.player.now(),
+        lastRevision: 0,
+      };
       const stop = this.#deps.player.watch(member.name, create, (response) => {
         const result = isEtcdError(response) || response.result.kind !== "watch" ? null : response.result;
         const last = result?.events.at(-1);
