@@ -11,6 +11,7 @@ import type { Timing } from "../options.ts";
 import type { LeaseCheckpoint } from "../wire/request_codec.ts";
 import { LeaseCheckpoints, leaseQueue, type PlannedLease } from "./lease_checkpoints.ts";
 import { LeaseTimes } from "./lease_times.ts";
+import type { LeaseEnd } from "./store_observer.ts";
 
 /** Leases proposed for revocation in a second, at most. (leaseRevokeRate) */
 const REVOKED_PER_SECOND_MAX = 1_000;
@@ -150,7 +151,7 @@ export class LeaseKeeper {
   }
 
   /** Why a lease is being revoked. Only the leader that has logged the revocation knows. */
-  endOf(id: LeaseId, term: Term): "expired" | "revoked" | "unknown" {
+  endOf(id: LeaseId, term: Term): LeaseEnd {
     if (!this.leadsIn(term)) return "unknown";
     return this.#state.revoking.has(id) ? "expired" : "revoked";
   }

@@ -2,6 +2,7 @@
 // counted. Under authentication, a report has the counts alone. Keys have one character for each byte.
 
 import type { LogIndex, Revision } from "../../base/ids.ts";
+import type { LeaseEnd } from "../clients/store_observer.ts";
 import type { KeySpan, KeyText } from "../kv/key_text.ts";
 import type { LeaseId } from "../kv/requests.ts";
 
@@ -79,7 +80,7 @@ export interface EndedWatches {
 
 /** One lease, or several without their names. Only the leader knows how a lease has ended. */
 export interface EndedLeases {
-  readonly how: "expired" | "revoked" | "unknown";
+  readonly how: LeaseEnd;
   readonly count: number;
   readonly keyCount: number;
   /** The entry of the last revocation. */
