@@ -315,8 +315,8 @@ export const attachEn = {
       got: (key: string, revision: number) => `${key} is unchanged since revision ${figure(revision)}.`,
     },
     conflict: {
-      put: "Your text is not saved.",
-      delete: "Nothing was deleted.",
+      put: (why: string) => `Your text is not saved. ${why}`,
+      delete: (why: string) => `Nothing was deleted. ${why}`,
       changed: (revision: number) => `The key was changed meanwhile, at revision ${figure(revision)}, to:`,
       exists: (revision: number) => `The key already exists. Since revision ${figure(revision)}, it is:`,
       gone: "The key was deleted meanwhile.",

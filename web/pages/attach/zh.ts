@@ -270,8 +270,8 @@ export const attachZh: AttachStrings = {
       got: (key, revision) => `${key} 自修订版本 ${figure(revision)} 起没有变化。`,
     },
     conflict: {
-      put: "你输入的内容没有保存。",
-      delete: "没有删除任何内容。",
+      put: (why) => `你输入的内容没有保存。${why}`,
+      delete: (why) => `没有删除任何内容。${why}`,
       changed: (revision) => `这个键已在修订版本 ${figure(revision)} 被改为：`,
       exists: (revision) => `这个键已经存在。自修订版本 ${figure(revision)} 起，它的值是：`,
       gone: "这个键已被删除。",

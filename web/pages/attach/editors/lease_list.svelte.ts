@@ -1,7 +1,9 @@
 // The time left of the leases that the list of keys shows, and the leases without keys. etcd streams neither, and
 // each lease takes a request of its own, so they are polled in turns, and only while they are shown.
 
+import { SvelteMap } from "svelte/reactivity";
 import type { Gateway } from "../connection/gateway.ts";
+import { isAccessDenied } from "../connection/login.ts";
 import { pause } from "../connection/pause.ts";
 import {
   decimalOf,
@@ -34,7 +36,7 @@ export interface ShownLeases {
 
 export class LeaseList {
   /** Without those for which the last request has failed. */
-  reads: ReadonlyMap<HexId, LeaseRead> = $state.raw(new Map());
+  readonly reads = new SvelteMap<HexId, LeaseRead>();
   keyless: readonly HexId[] = $state.raw([]);
   /** All leases of the cluster. */
   ids: readonly HexId[] = $state.raw([]);
@@ -51,7 +53,7 @@ export class LeaseList {
     while (!signal.aborted) {
       const round = pause(ROUND_MS, signal);
       const gateway = gatewayOf();
-      if (gateway === null) this.reads = new Map();
+      if (gateway === null) this.reads.clear();
       else {
         await this.#list(gateway);
         await this.#read(gateway, shown(), signal);
@@ -71,7 +73,7 @@ export class LeaseList {
   async #read(gateway: Gateway, { ofKeys, selected }: ShownLeases, signal: AbortSignal): Promise<void> {
     const ofRows = new Set(ofKeys);
     const shown = new Set([...ofRows, ...this.keyless]);
-    const reads = new Map(this.reads);
+    const { reads } = this;
     const readAtMs = (id: HexId) => reads.get(id)?.atMs ?? 0;
     const oldest = [...shown].sort((a, b) => readAtMs(a) - readAtMs(b)).slice(0, READ_COUNT_MAX);
     // One at a time: a member without a leader holds these requests, and a browser has six connections to it.
@@ -83,18 +85,14 @@ export class LeaseList {
       if (left !== null) {
         const aliveAtMs = left.grantedTtl > 0 ? atMs : reads.get(id)?.aliveAtMs ?? 0;
         reads.set(id, { ...left, keyCount: keys ? left.keyCount : null, atMs, aliveAtMs });
-      } else if (asked.kind === "refused" && /permission denied/.test(asked.message)) reads.delete(id);
-      else {
-        this.reads = new Map();
-        return;
-      }
+      } else if (asked.kind === "refused" && isAccessDenied(asked)) reads.delete(id);
+      else return reads.clear();
     }
     const hasNoKeys = ({ keyCount, grantedTtl }: LeaseRead) => keyCount === 0 && grantedTtl > 0;
     this.keyless = [...reads.values()].filter(hasNoKeys).map(({ id }) => id).slice(0, KEYLESS_COUNT_MAX)
       .sort();
-    this.reads = new Map(
-      [...reads].filter(([id]) => ofRows.has(id) || id === selected || this.keyless.includes(id)),
-    );
+    const kept = new Set([...ofRows, ...this.keyless, selected]);
+    for (const id of reads.keys()) if (!kept.has(id)) reads.delete(id);
   }
 
   #nextToCheck(shown: ReadonlySet<HexId>): readonly HexId[] {

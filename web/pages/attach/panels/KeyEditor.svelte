@@ -41,7 +41,7 @@ const notice = $derived.by(() => {
       const { present, verb } = outcome;
       const gone = seen?.lease && verb === "put" ? text.conflict.goneWithLease : text.conflict.gone;
       const changed = seen === null ? text.conflict.exists : text.conflict.changed;
-      return `${text.conflict[verb]} ${present === null ? gone : changed(present.modRevision)}`;
+      return text.conflict[verb](present === null ? gone : changed(present.modRevision));
     }
     case "saved":
     case "got":
@@ -103,7 +103,7 @@ function getOnEnter(event: KeyboardEvent): void {
     class="field full-width"
     aria-label={text.value}
     placeholder={seen ? "" : text.value}
-    rows="6"
+    rows="5"
     spellcheck="false"
     autocapitalize="off"
     bind:value={form.text}></textarea>

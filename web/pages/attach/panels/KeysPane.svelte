@@ -29,6 +29,7 @@ const { keyForm: form, source, sourceName: name } = $derived(attachment);
 const leases = new LeaseList();
 const showsKeys = $derived(panels.phoneTab === "keys");
 let editor: KeyEditor | undefined = $state();
+let element: HTMLElement;
 let opener: Element | null = null;
 
 $effect(() => {
@@ -53,6 +54,13 @@ $effect(() => {
   });
 });
 
+/** In a short window, only the switch may be in sight. */
+async function showKeys(): Promise<void> {
+  panels.showPhoneTab("keys");
+  await tick();
+  element.scrollIntoView({ block: "nearest" });
+}
+
 async function open(row: KeyRow | null): Promise<void> {
   opener = document.activeElement;
   // A second press on the same row must not discard the typed text.
@@ -65,6 +73,8 @@ async function open(row: KeyRow | null): Promise<void> {
     }
   }
   await tick();
+  // The list has made room for the editor.
+  element.querySelector("tr.on")?.scrollIntoView({ block: "nearest" });
   editor?.focus();
 }
 
@@ -74,13 +84,13 @@ function close(): void {
 }
 </script>
 
-<div class={["keys flex-column gap-6 can-shrink", { scrolls: log, inset: showsKeys }]}>
+<div class={["keys flex-column gap-6 can-shrink", { scrolls: log, inset: showsKeys }]} bind:this={element}>
   <div class="bar hstack wrap no-shrink">
     {#if log}<span class="seg" role="group" aria-label={words.text.panes.logOrKeys}>
         <button type="button" aria-pressed={!showsKeys} onclick={() => panels.showPhoneTab("stage")}>
           {words.text.panes.log}
         </button>
-        <button type="button" aria-pressed={showsKeys} onclick={() => panels.showPhoneTab("keys")}>
+        <button type="button" aria-pressed={showsKeys} onclick={showKeys}>
           {words.text.panes.keys}
         </button>
       </span>{/if}
@@ -128,7 +138,7 @@ function close(): void {
   min-height: var(--hit);
 }
 .bar .field {
-  flex: 1 1 110px;
+  flex: 1 1 80px;
 }
 .keys {
   padding-top: var(--s-4);
