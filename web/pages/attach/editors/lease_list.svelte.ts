@@ -17,6 +17,8 @@ const ROUND_MS = 1_000;
 /** In each round, this many of the shown leases are read, and this many of the others are checked for keys. */
 const READ_COUNT_MAX = 40;
 const CHECK_COUNT_MAX = 20;
+/** A browser has six connections to a member. The trace, the watch and the polls of its status need three. */
+const AT_ONCE_MAX = 3;
 const KEYLESS_COUNT_MAX = 20;
 /** A long list of leases is read less often: one of 10,000 every five seconds. */
 const LIST_MS_PER_LEASE = 0.5;
@@ -76,23 +78,35 @@ export class LeaseList {
     const { reads } = this;
     const readAtMs = (id: HexId) => reads.get(id)?.atMs ?? 0;
     const oldest = [...shown].sort((a, b) => readAtMs(a) - readAtMs(b)).slice(0, READ_COUNT_MAX);
-    // One at a time: a member without a leader holds these requests, and a browser has six connections to it.
-    for (const id of new Set([selected ?? [], oldest, this.#nextToCheck(shown)].flat())) {
-      const atMs = Date.now(), keys = id === selected || !ofRows.has(id);
-      const asked = await gateway.ask("/v3/lease/timetolive", { ID: decimalOf(id, true), keys });
+    const waiting = [...new Set([selected ?? [], oldest, this.#nextToCheck(shown)].flat())];
+    // A member without a leader holds these requests, so the first one goes alone.
+    for (let count = 1; waiting.length > 0; count = AT_ONCE_MAX) {
+      const batch = waiting.splice(0, count);
+      const asked = batch.map((id) =>
+        this.#readOne(gateway, { id, keys: id === selected || !ofRows.has(id) })
+      );
+      if ((await Promise.all(asked)).includes(false)) return reads.clear();
       if (signal.aborted) return;
-      const left = asked.kind === "ok" ? readLeaseLeft(asked.value) : null;
-      if (left !== null) {
-        const aliveAtMs = left.grantedTtl > 0 ? atMs : reads.get(id)?.aliveAtMs ?? 0;
-        reads.set(id, { ...left, keyCount: keys ? left.keyCount : null, atMs, aliveAtMs });
-      } else if (asked.kind === "refused" && isAccessDenied(asked)) reads.delete(id);
-      else return reads.clear();
     }
     const hasNoKeys = ({ keyCount, grantedTtl }: LeaseRead) => keyCount === 0 && grantedTtl > 0;
     this.keyless = [...reads.values()].filter(hasNoKeys).map(({ id }) => id).slice(0, KEYLESS_COUNT_MAX)
       .sort();
     const kept = new Set([...ofRows, ...this.keyless, selected]);
     for (const id of reads.keys()) if (!kept.has(id)) reads.delete(id);
+  }
+
+  /** @returns false if the member cannot tell. */
+  async #readOne(gateway: Gateway, { id, keys }: { id: HexId; keys: boolean }): Promise<boolean> {
+    const atMs = Date.now();
+    const asked = await gateway.ask("/v3/lease/timetolive", { ID: decimalOf(id, true), keys });
+    const left = asked.kind === "ok" ? readLeaseLeft(asked.value) : null;
+    if (left === null) {
+      this.reads.delete(id);
+      return asked.kind === "refused" && isAccessDenied(asked);
+    }
+    const aliveAtMs = left.grantedTtl > 0 ? atMs : this.reads.get(id)?.aliveAtMs ?? 0;
+    this.reads.set(id, { ...left, keyCount: keys ? left.keyCount : null, atMs, aliveAtMs });
+    return true;
   }
 
   #nextToCheck(shown: ReadonlySet<HexId>): readonly HexId[] {

@@ -124,7 +124,7 @@ td {
   width: 72px;
 }
 .lease {
-  width: 116px;
+  width: 148px;
 }
 thead th {
   position: sticky;
@@ -145,6 +145,9 @@ thead th {
 @media (max-width: 799.9px) {
   .rows {
     max-height: 300px;
+  }
+  .lease {
+    width: 116px;
   }
 }
 </style>
