@@ -263,9 +263,12 @@ export class Attachment {
   /** Opens an empty editor. */
   newKeyForm(): KeyForm {
     const send: SendKeyRequest = (what, body) => {
-      const isConditional = what.verb !== "get", name = this.sourceName;
+      const { source, sourceName: name } = this;
+      if (source === null) return null;
+      const isConditional = what.verb !== "get";
       const ask = () => this.#request(isConditional ? "/v3/kv/txn" : "/v3/kv/range", body);
-      return name === "" ? ask() : this.noted({ ...what, name, isConditional }, ask);
+      const answer = name === "" ? ask() : this.noted({ ...what, name, isConditional }, ask);
+      return { member: { name, endpoint: source.endpoint }, answer };
     };
     this.keyForm = new KeyForm(send);
     return this.keyForm;

@@ -308,6 +308,7 @@ export const attachEn = {
     outcomes: {
       waiting: () => "Waiting for the response.",
       needKey: () => "Enter a key first.",
+      notSent: () => "Nothing was sent: no member responds, or a login is required.",
       notJson: () => "Not saved: the value was JSON, and this text is not.",
       missing: (key: string) => `There is no key ${key}.`,
       deleted: (key: string) => `Deleted ${key}.`,

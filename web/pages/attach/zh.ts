@@ -263,6 +263,7 @@ export const attachZh: AttachStrings = {
     outcomes: {
       waiting: () => "正在等待响应。",
       needKey: () => "请先写出键。",
+      notSent: () => "请求没有发出：没有成员响应，或者需要登录。",
       notJson: () => "没有保存：原来的值是 JSON，这段文本不是。",
       missing: (key) => `没有键 ${key}。`,
       deleted: (key) => `已删除 ${key}。`,

@@ -9,16 +9,28 @@ import { AS_TYPED, type Notation, textOfValue, valueOfText } from "./value_text.
 
 const BYTE = /\\x[0-9a-f]{2}/i;
 
-/** Sends a request for a key, and lists it in "What happened". Keys and values are base64. */
+/** Keys and values are base64. */
+export interface KeyAction {
+  readonly verb: "get" | "put" | "delete";
+  readonly key: string;
+  readonly value?: string;
+}
+
+export interface AskedMember {
+  readonly name: string;
+  readonly endpoint: string;
+}
+
+/** Sends a request, and lists it in "What happened". Returns null if no member responds at present. */
 export type SendKeyRequest = (
-  what: { readonly verb: "get" | "put" | "delete"; readonly key: string; readonly value?: string },
+  what: KeyAction,
   body: Json,
-) => Promise<RequestResult<Json>>;
+) => { readonly member: AskedMember; readonly answer: Promise<RequestResult<Json>> } | null;
 
 export type Outcome =
-  | { readonly kind: "waiting" | "needKey" | "notJson" | "missing" | "deleted" }
+  | { readonly kind: "waiting" | "needKey" | "notSent" | "notJson" | "missing" | "deleted" }
   | { readonly kind: "saved" | "got"; readonly revision: number }
-  | { readonly kind: "failed"; readonly error: Refused | NoResponse }
+  | { readonly kind: "failed"; readonly error: Refused | NoResponse; readonly member: AskedMember }
   /** The key is not as the reader saw it. `present` is null if it is gone. */
   | { readonly kind: "conflict"; readonly verb: "put" | "delete"; readonly present: KeyRow | null };
 
@@ -68,7 +80,7 @@ export class KeyForm {
 
   async get(): Promise<void> {
     const key = this.keyBytes;
-    const page = await this.#ask(() => this.#send({ verb: "get", key }, { key }), readKeyPage);
+    const page = await this.#ask({ verb: "get", key }, { key }, readKeyPage);
     if (page === null) return;
     const [present] = page.rows;
     if (present === undefined) {
@@ -117,7 +129,7 @@ export class KeyForm {
 
   /** @returns the revision of the write; null if `outcome` says why there is none. */
   async #write(
-    what: Parameters<SendKeyRequest>[0] & { readonly verb: "put" | "delete" },
+    what: KeyAction & { readonly verb: "put" | "delete" },
     over: KeyRow | null,
     operation: Json,
   ): Promise<number | null> {
@@ -125,7 +137,7 @@ export class KeyForm {
     // A key that does not exist has revision 0.
     const compare = [{ key, target: "MOD", result: "EQUAL", mod_revision: String(over?.modRevision ?? 0) }];
     const txn = { compare, success: [operation], failure: [{ request_range: { key } }] };
-    const result = await this.#ask(() => this.#send(what, txn), readTxnOutcome);
+    const result = await this.#ask(what, txn, readTxnOutcome);
     if (result?.succeeded === false) {
       this.outcome = { kind: "conflict", verb, present: result.rows[0] ?? null };
     }
@@ -133,15 +145,20 @@ export class KeyForm {
   }
 
   /** One request at a time: the second half of a double click would conflict with the first. */
-  async #ask<T>(send: () => Promise<RequestResult<Json>>, read: (json: Json) => T | null): Promise<T | null> {
+  async #ask<T>(what: KeyAction, body: Json, read: (json: Json) => T | null): Promise<T | null> {
     if (this.outcome?.kind === "waiting") return null;
-    this.outcome = { kind: this.key === "" ? "needKey" : "waiting" };
-    if (this.key === "") return null;
-    const answer = await send();
+    const sent = what.key === "" ? null : this.#send(what, body);
+    if (sent === null) {
+      this.outcome = { kind: what.key === "" ? "needKey" : "notSent" };
+      return null;
+    }
+    this.outcome = { kind: "waiting" };
+    const answer = await sent.answer;
     const result = answer.kind === "ok" ? read(answer.value) : null;
     if (result === null) {
       this.outcome = {
         kind: "failed",
+        member: sent.member,
         error: answer.kind === "ok" ? { kind: "silent", why: "foreign" } : answer,
       };
     }

@@ -83,7 +83,7 @@ export class LeaseList {
     for (let count = 1; waiting.length > 0; count = AT_ONCE_MAX) {
       const batch = waiting.splice(0, count);
       const asked = batch.map((id) =>
-        this.#readOne(gateway, { id, keys: id === selected || !ofRows.has(id) })
+        this.#readOne(gateway, { id, isOfRow: ofRows.has(id), isSelected: id === selected })
       );
       if ((await Promise.all(asked)).includes(false)) return reads.clear();
       if (signal.aborted) return;
@@ -96,13 +96,19 @@ export class LeaseList {
   }
 
   /** @returns false if the member cannot tell. */
-  async #readOne(gateway: Gateway, { id, keys }: { id: HexId; keys: boolean }): Promise<boolean> {
-    const atMs = Date.now();
+  async #readOne(
+    gateway: Gateway,
+    { id, isOfRow, isSelected }: { id: HexId; isOfRow: boolean; isSelected: boolean },
+  ): Promise<boolean> {
+    const atMs = Date.now(), keys = isSelected || !isOfRow;
     const asked = await gateway.ask("/v3/lease/timetolive", { ID: decimalOf(id, true), keys });
+    const isDenied = asked.kind !== "ok" && isAccessDenied(asked);
+    // The user may read this key, but not all keys of its lease.
+    if (isDenied && isOfRow && keys) return await this.#readOne(gateway, { id, isOfRow, isSelected: false });
     const left = asked.kind === "ok" ? readLeaseLeft(asked.value) : null;
     if (left === null) {
       this.reads.delete(id);
-      return asked.kind === "refused" && isAccessDenied(asked);
+      return isDenied;
     }
     const aliveAtMs = left.grantedTtl > 0 ? atMs : this.reads.get(id)?.aliveAtMs ?? 0;
     this.reads.set(id, { ...left, keyCount: keys ? left.keyCount : null, atMs, aliveAtMs });

@@ -33,10 +33,8 @@ const notice = $derived.by(() => {
   if (outcome === null) return "";
   const key = shownKey(form.keyBytes);
   switch (outcome.kind) {
-    case "failed": {
-      const at = { name: attachment.sourceName, endpoint: attachment.source?.endpoint ?? null };
-      return failureSentence(outcome.error, { ...at, text: words.text, origin: location.origin });
-    }
+    case "failed":
+      return failureSentence(outcome.error, { ...outcome.member, text: words.text, origin: location.origin });
     case "conflict": {
       const { present, verb } = outcome;
       const gone = seen?.lease && verb === "put" ? text.conflict.goneWithLease : text.conflict.gone;
@@ -51,7 +49,9 @@ const notice = $derived.by(() => {
   }
 });
 /** "What happened" announces the requests that succeed. */
-const isProblem = $derived(["failed", "conflict", "notJson", "needKey"].includes(outcome?.kind ?? ""));
+const isProblem = $derived(
+  ["failed", "conflict", "notJson", "needKey", "notSent"].includes(outcome?.kind ?? ""),
+);
 
 $effect(() => {
   const rows = keys.hasValues ? keys.page?.rows : undefined;
