@@ -63,8 +63,8 @@ let {
 .dashed {
   border-style: dashed;
 }
-.dashed:not(.stacked) {
-  border-width: 2.5px;
+.dashed:has(.troubled) {
+  border-width: 2px;
   border-color: var(--ink);
 }
 small {

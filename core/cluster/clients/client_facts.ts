@@ -31,6 +31,8 @@ export interface LeasesEnded {
   readonly kind: "leasesEnded";
   readonly how: "expired" | "revoked" | "unknown";
   readonly keyCount: number;
+  /** What the names are. A lease without keys is named by the key that it had, if that is known. */
+  readonly namedBy: "key" | "formerKey" | "id";
   /** In seconds; 0 if it is not known, or differs between the leases. */
   readonly ttl: number;
   /** Null unless they have expired. */
@@ -68,7 +70,7 @@ export interface SilentWatches {
 export function topicOf(fact: ClientFact): string {
   switch (fact.kind) {
     case "leasesEnded":
-      return JSON.stringify([fact.how, fact.keyCount > 0, { ...fact.cause, stuckForMs: 0 }]);
+      return JSON.stringify([fact.how, fact.namedBy, { ...fact.cause, stuckForMs: 0 }]);
     case "registered":
       return fact.kind;
     case "moved":
@@ -104,5 +106,6 @@ export function combined(first: ClientFact, next: ClientFact): ClientFact {
 
 /** Whether a program has lost a lease or a change. */
 export function isLoss(fact: ClientFact): boolean {
-  return fact.kind === "silent" || (fact.kind === "leasesEnded" && fact.how === "expired");
+  return fact.kind === "silent" ||
+    (fact.kind === "leasesEnded" && fact.how === "expired" && fact.namedBy !== "id");
 }

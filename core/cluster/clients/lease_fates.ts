@@ -6,6 +6,7 @@ import type { LeaseId } from "../../member/kv/requests.ts";
 import {
   type EndedLeases,
   isStuck,
+  type KeyName,
   LISTED_COUNT_MAX,
   type RenewedLease,
 } from "../../member/view/client_report.ts";
@@ -38,6 +39,7 @@ export class LeaseFates {
   /** The ends up to this entry have been reported by a leader, told, or were over before the first line. */
   #knownIndex: LogIndex = 0;
   readonly #ends = new Map<LeaseId, End["how"]>();
+  readonly #names = new Map<LeaseId, KeyName>();
   readonly #losses = new Map<LeaseId, Loss>();
   /** The member that has confirmed each lease's latest renewal. */
   readonly #carriers = new Map<LeaseId, { readonly member: MemberClients; readonly atMs: number }>();
@@ -56,7 +58,10 @@ export class LeaseFates {
   /** Call this before `member` takes the line. */
   take(member: MemberClients, { glance, clients }: ClientLine, nowMs: number): void {
     if (member.heardAtMs === 0) this.#knownIndex = Math.max(this.#knownIndex, glance.applied);
-    for (const lease of clients.leases) this.#findMove(lease, member, nowMs);
+    for (const lease of clients.leases) {
+      if (lease.name !== null) remember(this.#names, lease.id, lease.name);
+      this.#findMove(lease, member, nowMs);
+    }
     for (const ended of clients.endedLeases) {
       this.#waiting.push({ ...ended, atMs: nowMs });
       if (ended.how === "unknown") continue;
@@ -126,11 +131,22 @@ export class LeaseFates {
     // Revoking a lease without keys changes nothing that a program could miss.
     if (how !== "expired" && keyCount === 0) return;
     const cause = how === "expired" ? this.#causeOf(end, ids) : null;
-    this.#tell({ kind: "leasesEnded", how, count, keyCount, ttl, cause, names: namesOf(end) });
+    const name = end.name ?? this.#names.get(id ?? "") ?? null;
+    const namedBy = end.name || id === undefined ? "key" : name ? "formerKey" : "id";
+    this.#tell({
+      kind: "leasesEnded",
+      how,
+      count,
+      keyCount,
+      ttl,
+      cause,
+      namedBy,
+      names: namesOf({ id, name }),
+    });
     if (how !== "expired" || id === undefined) return;
     const carrier = this.#carriers.get(id)?.member;
     const member = this.#stuckAt(end) ?? (carrier?.responds(nowMs) === false ? carrier : undefined);
-    if (member !== undefined) remember(this.#losses, id, { end, member });
+    if (member !== undefined) remember(this.#losses, id, { end: { ...end, name }, member });
   }
 
   /** No renewal has succeeded in the lease's last TTL, so only the stuck ones of that time matter. */

@@ -33,7 +33,10 @@ const PROGRAMS = [
 
 /** @param during is called with the cluster before the programs start, and returns what to do before the fault ends. */
 export async function record(bench, go, [fault, target], during = async (_cluster) => async () => {}) {
-  await using cluster = await startTemporaryCluster(placementOf([3]), { etcd: null, flags: [] });
+  await using cluster = await startTemporaryCluster(placementOf([3]), {
+    etcd: null,
+    flags: ["--cors=local"],
+  });
   const leader = await eventually("a leader", () => cluster.leader());
   const followers = cluster.members.filter((member) => member !== leader);
   const victims = { leader: [leader], follower: [followers[0]], followers }[target];

@@ -25,6 +25,13 @@ for (const recording of RECORDINGS) {
     assert.equal(sum(ends.map(({ keyCount }) => keyCount)), history.length);
     assert.deepEqual(sorted(withKeys.flatMap(({ names }) => names)), sorted(history));
     assert.ok(sum(ends.map(({ count }) => count)) >= sum(services.map((one) => logged(one, "lost").length)));
+    const losers = services.filter((one) => logged(one, "lost").length > 0).map(({ key }) => key);
+    const named = ends.filter(({ namedBy }) => namedBy !== "id");
+    assert.deepEqual(
+      sorted([...named.flatMap(({ names }) => names), ...losers]),
+      sorted([...losers, ...killed]),
+    );
+    assert.ok(sum(named.map(({ count }) => count)) >= losers.length + killed.length);
     for (const { cause, names } of withKeys) {
       assert.equal(cause.kind, { isolate: "stuck", pause: "unreported", kill: "noRenewal" }[fault]);
       if (cause.kind === "noRenewal") assert.ok(names.every((name) => killed.includes(name)));

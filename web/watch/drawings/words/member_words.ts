@@ -150,9 +150,18 @@ export class MemberWords {
       };
       return { ...size, lines: [{ ...size, text: "", fontSize, style: "plain" }] };
     };
-    const blocks = [boxOf(this.#sizes.note, 18, rowCount), boxOf(FONT_SIZE_MIN, 17, rowCount)];
+    const blocks = [
+      boxOf(this.#sizes.note, 18, rowCount),
+      boxOf(FONT_SIZE_MIN, 17, rowCount),
+      boxOf(FONT_SIZE_MIN, 15, rowCount),
+    ];
+    const { centre } = ground.layout;
     const crossing: Spots = (size) => [...this.#apart(size)].map((spot) => ({ ...spot, mayCross: true }));
-    const listing = [this.#apart, crossing].flatMap((spots) => blocks.map((block) => ({ block, spots })));
+    // Messages and their rates are inside the ring.
+    const isOutside = ({ x, y }: Spot) =>
+      (x - place.x) * (place.x - centre.x) + (y - place.y) * (place.y - centre.y) >= 0;
+    const outwards: Spots = (size) => [...this.#underLabel(size), ...crossing(size)].filter(isOutside);
+    const listing = [outwards, crossing].flatMap((spots) => blocks.map((block) => ({ block, spots })));
     const block = boxOf(FONT_SIZE_MIN, 5, 1);
     const counting = [this.#apart, crossing, () => anywhere(place, ground)].map((spots) => ({
       block,
@@ -234,6 +243,19 @@ export class MemberWords {
     const middleX = this.#board.ground.layout.places[this.#index]!.x;
     return label.length === 0 ? [] : stackedOn(label, { side: this.#sideOf(label[0]!), middleX }, size);
   };
+
+  /** Straight under a label that is below its disc, and shifted aside if a wall is in the way. */
+  #underLabel(size: Size): Spot[] {
+    const label = this.#label, { x } = this.#board.ground.layout.places[this.#index]!;
+    if (label.length === 0 || this.#sideOf(label[0]!) !== "below") return [];
+    const leadFrom = { x, y: Math.max(...label.map(({ bottom }) => bottom)) + 1 };
+    return [0, -0.15, 0.15, -0.3, 0.3, -0.45, 0.45].map((shift) => ({
+      x: x + shift * size.width,
+      y: leadFrom.y + 6 + size.height / 2,
+      leadFrom,
+      mayCross: true,
+    }));
+  }
 
   readonly #close: Spots = (size) =>
     [...closeTo(this.#index, this.#board.ground.layout, size)].map(({ x, y }) => ({ x, y, isLoose: true }));

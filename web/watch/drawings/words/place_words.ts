@@ -11,6 +11,9 @@ import type { Ground, MeasureText, StageFacts, Word } from "./word.ts";
 
 /** With more members, a box of clients is only a count. */
 const LISTING_MEMBERS_MAX = 5;
+/** In pixels: a box under a member's name, less the notes that it displaces, and the least height of a ring. */
+const CLIENTS_HEIGHT = 72;
+const RING_HEIGHT_MIN = 300;
 
 export function placeWords(facts: StageFacts, ground: Ground, measure: MeasureText): readonly Word[] {
   const { links = [], requests = [], clients = [], messages = [], quorum } = facts;
@@ -36,11 +39,11 @@ export function placeWords(facts: StageFacts, ground: Ground, measure: MeasureTe
   for (const { member, words } of members) if (member.vote) board.place(words.vote(member.vote));
   if (ground.sites) unusualRoles.push(...placeRoles("other"));
 
-  const hasRoomForRows = members.length <= LISTING_MEMBERS_MAX && ["large", "tablet"].includes(ground.form);
-  for (const { member: { clientRowCount = 0 }, words } of members) {
-    if (clientRowCount > 0) {
-      words.clients(hasRoomForRows ? clientRowCount : 0).some((wish) => board.place(wish));
-    }
+  const withClients = members.filter(({ member }) => member.clients !== undefined)
+    .sort((a, b) => Number(b.member.clients!.isTroubled) - Number(a.member.clients!.isTroubled));
+  for (const { member, words } of withClients) {
+    const rowCount = listsClients(ground, members.length) ? member.clients!.rowCount : 0;
+    words.clients(rowCount).some((wish) => board.place(wish));
   }
 
   for (const trip of roundTrips(ground, measure)) board.place(trip);
@@ -64,4 +67,14 @@ export function placeWords(facts: StageFacts, ground: Ground, measure: MeasureTe
     members[message.sender]!.words.message(message).some((wish) => board.place(wish) !== null);
   }
   return board.words;
+}
+
+/** The height that a ring leaves free below it, for the boxes of its lower members' clients. */
+export function roomForClients(box: Pick<Ground, "form" | "height">, memberCount: number): number {
+  const hasRoom = memberCount > 1 && box.height - CLIENTS_HEIGHT >= RING_HEIGHT_MIN;
+  return hasRoom && listsClients(box, memberCount) ? CLIENTS_HEIGHT : 0;
+}
+
+function listsClients({ form }: Pick<Ground, "form">, memberCount: number): boolean {
+  return memberCount <= LISTING_MEMBERS_MAX && (form === "large" || form === "tablet");
 }

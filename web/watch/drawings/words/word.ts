@@ -33,8 +33,8 @@ export interface MemberFacts {
   /** Its applied value, and the label of its copy of the newest write. */
   readonly value?: { readonly whole: string; readonly wordings: Wordings } | null;
   readonly copy?: string | null;
-  /** The rows in the box of its clients. */
-  readonly clientRowCount?: number;
+  /** The box of its clients, if it has any. */
+  readonly clients?: { readonly rowCount: number; readonly isTroubled: boolean } | undefined;
 }
 
 export interface LinkFacts {

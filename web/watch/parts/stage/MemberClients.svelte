@@ -27,8 +27,8 @@ const name = $derived(isOld ? text.old : text.name);
 const title = $derived(text.of(member, isOld));
 const drawn = $derived.by((): readonly BoxRow[] => {
   if (detail === "count") {
-    const state = troubledCount > 0 ? `✕ ${troubledCount}` : "";
-    return [{ what: troubledCount > 0 ? "" : String(sizeOf(rows)), state, isTroubled: troubledCount > 0 }];
+    const state = troubledCount > 0 ? `✕ ${troubledCount}` : String(sizeOf(rows));
+    return [{ what: "", state, isTroubled: troubledCount > 0 }];
   }
   const more = moreCount > 0 ? [{ what: text.more(moreCount), state: "", isTroubled: false }] : [];
   return [...shown.map((row) => wordsOf(row, shortened)), ...more];
@@ -64,6 +64,7 @@ function toggle({ currentTarget }: { currentTarget: HTMLElement }): void {
   name={detail === "count" ? text.name : name}
   rows={drawn}
   isFaint={isOld}
+  isStacked={detail === "count"}
   data-clients-of={member}
   style="left: {box.left}px; top: {box.top + 6}px; width: {box.right - box.left}px; height: {box.bottom -
     box.top -

@@ -35,7 +35,7 @@ import { shownClients } from "./shown_clients.ts";
 import { stageFacts } from "./stage_facts.ts";
 import StageStroke from "./StageStroke.svelte";
 import WriteCopies from "./WriteCopies.svelte";
-import { placeWords } from "#web/watch/drawings/words/place_words.ts";
+import { placeWords, roomForClients } from "#web/watch/drawings/words/place_words.ts";
 import StageWords from "#web/watch/drawings/words/StageWords.svelte";
 import { pageMeasure } from "#web/watch/drawings/words/measure_text.svelte.ts";
 import type { Ground, StageFacts, Word } from "#web/watch/drawings/words/word.ts";
@@ -76,8 +76,19 @@ const sited = $derived.by(
     return sites.siteLayout(indexes, box);
   }),
 );
+const memberClients = $derived(
+  display.frame.reported?.clients ?? terminalClients(display.moment, session.clients.watches),
+);
+/** The ring makes room for the first box of clients. It keeps that room, or it would jump with every client. */
+let hasHadClients = false;
+const roomBelow = $derived(
+  (hasHadClients ||= memberClients.size > 0) ? roomForClients(box, members.length) : 0,
+);
 const layout = $derived.by(
-  withStableIdentity((): RingLayout => sited ?? ringLayout(members.length, box, new Set(outside))),
+  withStableIdentity(
+    (): RingLayout =>
+      sited ?? ringLayout(members.length, { ...box, height: box.height - roomBelow }, new Set(outside)),
+  ),
 );
 const siteMarks = $derived.by(
   withStableIdentity(() => {
@@ -185,9 +196,6 @@ function hasLabel(flight: Flight): boolean {
 }
 
 const clients = $derived.by(withStableIdentity(() => (wideForm ? shownClients(session, width) : [])));
-const memberClients = $derived(
-  display.frame.reported?.clients ?? terminalClients(display.moment, session.clients.watches),
-);
 // The words are placed again only when one of these two changes.
 const facts = $derived.by(
   withStableIdentity((): StageFacts => {

@@ -1,7 +1,7 @@
 // Extracts from a frame the facts that the stage shows.
 
 import type { MemberId } from "#core/base/ids.ts";
-import { type ClientRows, summaryOf } from "#core/cluster/clients/client_rows.ts";
+import { type ClientRows, isTroubled, summaryOf } from "#core/cluster/clients/client_rows.ts";
 import type { ClusterFrame, Flight } from "#core/cluster/frame/frame.ts";
 import { drawnRole, isRemoved } from "#core/cluster/frame/reading.ts";
 import { SHOWN_KEY } from "#core/member/view/view.ts";
@@ -48,7 +48,7 @@ export function stageFacts(frame: ClusterFrame, shown: Shown): StageFacts {
       notes: form === "strip" ? [] : [...notesOf(frame, member, text.stage), ...timerNotes],
       value: value === null ? null : { whole: value, wordings: valueWordings(value, text) },
       copy: write !== null && shownCopy(write, index) !== null ? write.label : null,
-      clientRowCount: rowCountOf(shown.clients?.get(member.id)),
+      clients: boxFacts(shown.clients?.get(member.id)),
     };
   });
   return {
@@ -59,9 +59,10 @@ export function stageFacts(frame: ClusterFrame, shown: Shown): StageFacts {
   };
 }
 
-function rowCountOf(clients: ClientRows | undefined): number {
-  const { shown, moreCount } = summaryOf(clients?.rows ?? []);
-  return shown.length + Math.min(moreCount, 1);
+function boxFacts(clients: ClientRows | undefined): MemberFacts["clients"] {
+  if (clients === undefined) return undefined;
+  const { shown, moreCount } = summaryOf(clients.rows);
+  return { rowCount: shown.length + Math.min(moreCount, 1), isTroubled: shown.some(isTroubled) };
 }
 
 function valueWordings(value: string, { watch }: Strings): string[] {

@@ -19,7 +19,13 @@ const REQUIRE_LEADER = "require a leader (WithRequireLeader in Go’s client)";
 const PINGS = "send keepalive pings (DialKeepAliveTime in Go’s client)";
 const REGISTER_AGAIN = "A program must register again whenever its lease has ended.";
 
-function leases(fact: Counted): string {
+function leases(fact: Counted & Pick<LeasesEnded, "namedBy">): string {
+  if (fact.namedBy === "id") {
+    return `${fact.count === 1 ? "A lease" : `${fact.count} leases`} without keys (${examples(fact)})`;
+  }
+  if (fact.namedBy === "formerKey") {
+    return `${fact.count === 1 ? "An earlier lease" : `${fact.count} earlier leases`} of ${examples(fact)}`;
+  }
   if (fact.names.length === 0) return fact.count === 1 ? "A lease" : `${fact.count} leases`;
   if (fact.count === 1) return `The lease of ${fact.names[0]}`;
   // One key can lose several leases in turn, so the names are not counted.
@@ -40,9 +46,9 @@ export function clientLine(fact: ClientFact, n: Names): Rich {
   return byKind<ClientFact, [], Rich>({
     leasesEnded: (one) => leasesEnded(one, n),
     registered: (one) => [
-      isOne
-        ? `${one.names[0]} was registered again.`
-        : `Keys were registered again, ${one.count} times: ${examples(one)}.`,
+      `${examples(one)} ${one.names.length === 1 ? "was" : "were"} registered again${
+        one.count > one.names.length ? `, ${one.count} times in all` : ""
+      }.`,
     ],
     moved: ({ from, to, isPartial, ...one }) => [
       `The renewals of ${isPartial ? "at least " : ""}${
@@ -87,7 +93,8 @@ function leasesEnded(fact: Counted & LeasesEnded, n: Names): Rich {
     : ` ${isOne ? "Its" : "Their"} renewals went to ${n.one(cause.member)}, which ${
       cause.wasLeaderless ? "had no leader" : "could not confirm them"
     }.`;
-  return [bold(`${leases(fact)} expired`), keys + because];
+  const what = `${leases(fact)} expired`;
+  return [fact.namedBy === "id" ? what : bold(what), keys + because];
 }
 
 export function clientWhy(fact: ClientFact, n: Names): string {
@@ -125,13 +132,17 @@ export function clientWhy(fact: ClientFact, n: Names): string {
         : `${
           n.one(member)
         } had no leader for two to three election timeouts. The client should watch again at another member, from the revision after its last event.`,
-    failed: ({ member, count, abandonedCount, wasLeaderless }) =>
-      `${n.one(member)} returned an error for ${
-        count - abandonedCount
-      }, and ${abandonedCount} timed out or were cancelled at their clients. ` +
-      (wasLeaderless
-        ? `It had no leader at the time. Give clients every endpoint and a deadline, and let them ${REQUIRE_LEADER}, so that they fail fast and try another member.`
-        : "It had a leader at the time. A write without a response may still take effect."),
+    failed: ({ member, activity, count, abandonedCount, wasLeaderless }) =>
+      [
+        abandonedCount < count && `${n.one(member)} returned an error for ${count - abandonedCount}.`,
+        abandonedCount > 0 && `${abandonedCount} timed out at the client, or the client went away.`,
+        wasLeaderless
+          ? `${
+            n.one(member)
+          } had no leader. Give clients every endpoint and a deadline, and let them ${REQUIRE_LEADER}, so that they fail fast and try another member.`
+          : `${n.one(member)} knew a leader.`,
+        activity === "writes" && "A write without a response may still take effect.",
+      ].filter(Boolean).join(" "),
   }, fact);
 }
 

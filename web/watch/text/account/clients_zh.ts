@@ -17,7 +17,9 @@ function examples({ names, count }: Counted): string {
   return names.join("、") + (names.length === 3 && count > 3 ? " 等" : "");
 }
 
-function leases(fact: Counted): string {
+function leases(fact: Counted & Partial<Pick<LeasesEnded, "namedBy">>): string {
+  if (fact.namedBy === "id") return `${fact.count} 个没有键的租约（${examples(fact)}）`;
+  if (fact.namedBy === "formerKey") return `${examples(fact)} 先前的 ${fact.count} 个租约`;
   if (fact.names.length === 0) return `${fact.count} 个租约`;
   return fact.count === 1 ? `${fact.names[0]} 的租约` : `${fact.count} 个租约（${examples(fact)}）`;
 }
@@ -69,7 +71,8 @@ function leasesEnded(fact: Counted & LeasesEnded, n: Names): Rich {
     : cause?.kind !== "stuck"
     ? ""
     : `续期发给了 ${n.one(cause.member)}，而它${cause.wasLeaderless ? "没有领导者" : "没能确认"}。`;
-  return [bold(`${leases(fact)}过期了`), keys + because];
+  const what = `${leases(fact)}过期了`;
+  return [fact.namedBy === "id" ? what : bold(what), keys + because];
 }
 
 export function clientWhy(fact: ClientFact, n: Names): string {
@@ -101,13 +104,17 @@ export function clientWhy(fact: ClientFact, n: Names): string {
         : `${
           n.one(member)
         } 有两到三个选举超时没有领导者。客户端应当换一个成员，从上一个事件的下一个修订版本重新监听。`,
-    failed: ({ member, count, abandonedCount, wasLeaderless }) =>
-      `${n.one(member)} 对 ${
-        count - abandonedCount
-      } 次返回了错误，另有 ${abandonedCount} 次在客户端超时或被取消。` +
-      (wasLeaderless
-        ? `当时它没有领导者。请给客户端配置全部地址和超时时间，并让请求${REQUIRE_LEADER}，这样请求会很快失败，再改用其他成员。`
-        : "当时它有领导者。没有收到响应的写入仍可能生效。"),
+    failed: ({ member, activity, count, abandonedCount, wasLeaderless }) =>
+      [
+        abandonedCount < count && `${n.one(member)} 对 ${count - abandonedCount} 次返回了错误。`,
+        abandonedCount > 0 && `有 ${abandonedCount} 次在客户端超时，或者客户端已断开。`,
+        wasLeaderless
+          ? `当时 ${
+            n.one(member)
+          } 没有领导者。请给客户端配置全部地址和超时时间，并让请求${REQUIRE_LEADER}，这样请求会很快失败，再改用其他成员。`
+          : `当时 ${n.one(member)} 有领导者。`,
+        activity === "writes" && "没有收到响应的写入仍可能生效。",
+      ].filter(Boolean).join(""),
   }, fact);
 }
 
@@ -118,7 +125,7 @@ function expiryWhy(cause: ExpiryCause, n: Names): string {
         n.one(member)
       }，但没有领导者确认它。要及时改用其他成员，续期必须${REQUIRE_LEADER}。${REGISTER_AGAIN}`,
     noRenewal: () =>
-      `这段时间里没有哪个成员有等待中的续期：程序已停止、连不上，或者已经放弃。${REGISTER_AGAIN}`,
+      `这段时间里没有哪个成员有等待中的续期，说明程序已停止、连不上，或者已经放弃。${REGISTER_AGAIN}`,
     unreported: ({ members, lastAt }) =>
       `页面没有 ${n.all(members)} 在这段时间的完整报告，所以不给出原因。${
         lastAt === null ? "" : `已知的最后一次续期经过 ${n.one(lastAt)}。`
