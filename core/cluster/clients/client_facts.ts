@@ -70,7 +70,7 @@ export interface SilentWatches {
 export function topicOf(fact: ClientFact): string {
   switch (fact.kind) {
     case "leasesEnded":
-      return JSON.stringify([fact.how, fact.namedBy, { ...fact.cause, stuckForMs: 0 }]);
+      return JSON.stringify([fact.how, fact.namedBy, { ...fact.cause, stuckForMs: 0, lastAt: null }]);
     case "registered":
       return fact.kind;
     case "moved":
@@ -92,7 +92,16 @@ export function combined(first: ClientFact, next: ClientFact): ClientFact {
   const both = { names, count: first.count + next.count };
   if (first.kind === "leasesEnded" && next.kind === "leasesEnded") {
     const ttl = first.ttl === next.ttl ? first.ttl : 0;
-    return { ...first, ...both, ttl, keyCount: first.keyCount + next.keyCount };
+    const { cause } = first, other = next.cause;
+    const hasOtherCarrier = cause?.kind === "unreported" && other?.kind === "unreported" &&
+      cause.lastAt !== other.lastAt;
+    return {
+      ...first,
+      ...both,
+      cause: hasOtherCarrier ? { ...cause, lastAt: null } : cause,
+      ttl,
+      keyCount: first.keyCount + next.keyCount,
+    };
   }
   if (first.kind === "failed" && next.kind === "failed") {
     const abandonedCount = first.abandonedCount + next.abandonedCount;

@@ -154,6 +154,7 @@ export class MemberWords {
       boxOf(this.#sizes.note, 18, rowCount),
       boxOf(FONT_SIZE_MIN, 17, rowCount),
       boxOf(FONT_SIZE_MIN, 15, rowCount),
+      boxOf(FONT_SIZE_MIN, 13.5, rowCount),
     ];
     const { centre } = ground.layout;
     const crossing: Spots = (size) => [...this.#apart(size)].map((spot) => ({ ...spot, mayCross: true }));

@@ -2,7 +2,7 @@
 
 import { byKind } from "#core/base/by_kind.ts";
 import type { ClientFact, ExpiryCause, LeasesEnded } from "#core/cluster/clients/client_facts.ts";
-import { bold, type Rich } from "#web/text/rich.ts";
+import { bold, PHRASE_BREAK, type Rich } from "#web/text/rich.ts";
 import { amountOf, type Names } from "./words.ts";
 
 type Counted = Pick<ClientFact, "count" | "names">;
@@ -14,7 +14,7 @@ const PINGS = "发送 keepalive 探测（Go 客户端的 DialKeepAliveTime）";
 const REGISTER_AGAIN = "租约一旦结束，程序就必须重新注册。";
 
 function examples({ names, count }: Counted): string {
-  return names.join("、") + (names.length === 3 && count > 3 ? " 等" : "");
+  return names.join(`、${PHRASE_BREAK}`) + (names.length === 3 && count > 3 ? " 等" : "");
 }
 
 function leases(fact: Counted & Partial<Pick<LeasesEnded, "namedBy">>): string {
@@ -34,7 +34,7 @@ export function clientLine(fact: ClientFact, n: Names): Rich {
     registered: (
       one,
     ) => [
-      one.count === 1 ? `${one.names[0]} 重新注册了。` : `重新注册了 ${one.count} 次：${examples(one)}。`,
+      one.count === 1 ? `${one.names[0]} 重新注册了。` : `${examples(one)} 重新注册了，共 ${one.count} 次。`,
     ],
     moved: ({ from, to, isPartial, ...one }) => [
       `${isPartial ? `至少 ${one.count} 个租约（${examples(one)}）` : leases(one)}不再通过 ${
