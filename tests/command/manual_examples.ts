@@ -42,6 +42,7 @@ const INFRA1_PEER_FLAGS =
 const HTTPS = "https://127.0.0.1:2379";
 
 const CONTEXTS: readonly Context[] = [
+  { has: "examples/service_discovery", skip: "tests/programs/service_discovery_e2e_test.ts runs it" },
   { has: "npm start", skip: "play_task_e2e_test.ts runs it" },
   { has: "npm test", skip: "runs these tests" },
   { has: "./flotilla test", skip: "runs these tests" },
@@ -72,6 +73,7 @@ const CONTEXTS: readonly Context[] = [
     before: [`./flotilla member --name infra1 ${INFRA1_PEER_FLAGS} --force-new-cluster`],
     after: "etcdctl --endpoints 127.0.0.1:22379 put hello world",
   },
+  { has: "put /services/api2", before: [CLUSTER] },
   { has: "cluster run add B", before: [`${CLUSTER} --sites 2+1`] },
   { has: "flotilla ctl endpoint status", before: [CLUSTER] },
   {

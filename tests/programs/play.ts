@@ -54,10 +54,7 @@ export async function play({ etcd = null, libraries, fault, target, ttl, electio
   await using cluster = await startTemporaryCluster(placementOf([3]), { etcd, flags });
   const outcomes = {};
   await withBench(async (bench) => {
-    const leader = await eventually("a leader", () => cluster.leader());
-    const followers = cluster.members.filter((member) => member !== leader);
-    const victims = { leader: [leader], follower: [followers[0]], followers }[target];
-    const others = cluster.members.filter((member) => !victims.includes(member));
+    const { victims, others } = await pickVictims(cluster, target);
     const endpoints = [...victims, ...others].map(({ clientUrl }) => clientUrl);
     const admin = new Etcd3({ hosts: others[0].clientUrl });
     bench.keep({ kill: () => Promise.resolve(admin.close()) });
@@ -69,13 +66,10 @@ export async function play({ etcd = null, libraries, fault, target, ttl, electio
     });
     await Promise.all(running.map(([, programs]) => programs.printed(/^ready$/m)));
 
-    const names = (members) => members.map(({ name }) => name);
-    const [begin, end] = FAULTS[fault].map((actionsOf) => actionsOf(names(victims), names(cluster.members)));
-    if (fault === "stop") await Promise.all(victims.map(({ name }) => cluster.stopMember(name)));
-    else await cluster.act(begin);
+    const endFault = await beginFault(cluster, { fault, victims });
     if (lastsMs === undefined) await outliveLeases(admin, ttl);
     else await sleep(lastsMs);
-    await cluster.act(end);
+    await endFault();
     // It may be repeated, and must still make one event.
     await untilDone(() =>
       admin.if("/config", "Create", "==", 0).then(admin.put("/config").value("1")).commit()
@@ -94,8 +88,24 @@ export async function play({ etcd = null, libraries, fault, target, ttl, electio
   return outcomes;
 }
 
+export async function pickVictims(cluster, target) {
+  const leader = await eventually("a leader", () => cluster.leader());
+  const followers = cluster.members.filter((member) => member !== leader);
+  const victims = { leader: [leader], follower: [followers[0]], followers }[target];
+  return { victims, others: cluster.members.filter((member) => !victims.includes(member)) };
+}
+
+/** @returns a function that ends the fault. */
+export async function beginFault(cluster, { fault, victims }) {
+  const names = (members) => members.map(({ name }) => name);
+  const [begin, end] = FAULTS[fault].map((actionsOf) => actionsOf(names(victims), names(cluster.members)));
+  if (fault === "stop") await Promise.all(victims.map(({ name }) => cluster.stopMember(name)));
+  else await cluster.act(begin);
+  return () => cluster.act(end);
+}
+
 /** Resolves when every lease that is not renewed from now on has expired. */
-async function outliveLeases(admin, ttl) {
+export async function outliveLeases(admin, ttl) {
   const { ID } = await untilDone(() => admin.leaseClient.leaseGrant({ TTL: ttl + 1 }));
   await eventually("a lease's expiry", async () => {
     const { TTL } = await untilDone(() => admin.leaseClient.leaseTimeToLive({ ID }));
@@ -104,7 +114,7 @@ async function outliveLeases(admin, ttl) {
 }
 
 /** A request that was forwarded to a deposed leader has no response for many seconds, so it is given up. */
-function untilDone(request) {
+export function untilDone(request) {
   return eventually(
     "a response",
     () => Promise.race([request().then((done) => done, () => null), sleep(1000, null)]),
