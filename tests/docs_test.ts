@@ -127,8 +127,8 @@ Deno.test("the reference has its rules first, and ends with the help of the comm
   assert.doesNotMatch(ctlGet, /--endpoints/);
 });
 
-Deno.test("the manual lists the first seven lessons as the course has them", () => {
-  const path = readCourse().lessons.slice(0, 7);
+Deno.test("the manual lists the lessons of the path as the course has them", () => {
+  const path = readCourse().lessons.slice(0, 8);
   for (const [language, page] of [["en", "docs/lessons.md"], ["zh", "docs/lessons.zh.md"]]) {
     const rows = Deno.readTextFileSync(new URL(page, ROOT)).replace(/ +/g, " ").match(/^\| \d .*/gm);
 

@@ -20,12 +20,16 @@ const RECOVERY_MS_MAX = 20_000;
 const INSTALL_MS_MAX = 180_000;
 const TTL_SECONDS = 10;
 
-toolTest(["npm", "timeout"], "the example recovers while its member is still cut off, or frozen", async () => {
-  await Promise.all([
-    playExample({ command: NODE, fault: "isolate", target: "follower" }),
-    playExample({ command: DENO, fault: "pause", target: "follower" }),
-  ]);
-});
+toolTest(
+  ["npm", "timeout"],
+  "the example recovers while its member is still cut off, or frozen",
+  async () => {
+    await Promise.all([
+      playExample({ command: NODE, fault: "isolate", target: "follower" }),
+      playExample({ command: DENO, fault: "pause", target: "follower" }),
+    ]);
+  },
+);
 
 if (IS_LONG_FORM) {
   referenceTest("the example recovers from every fault, on Flotilla and on etcd", async (test) => {

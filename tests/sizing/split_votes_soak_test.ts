@@ -12,7 +12,9 @@ Deno.test("the guide quotes the simulated rates of split votes", () => {
 
   assert.ok(near!.every((percent) => percent < 0.5), `${near}`);
   for (const questions of Object.values(essayQuestions())) {
-    const quoted = questions.find(({ id }) => id === "even")!.text.match(/[\d.]+(?=%)/g)!.map(Number);
+    const quoted = questions.find(({ id }) => id === "even")!.paragraphs.join(" ").match(/[\d.]+(?=%)/g)!.map(
+      Number,
+    );
     assert.deepEqual(quoted, [0.5, ...far!.map(Math.round)]);
   }
 });

@@ -29,7 +29,7 @@ export const paletteEn = {
     moments: "Classic scenarios",
     possible: "Can this happen? Questions for an exam",
     setup: "Real cluster: run it, or set it up",
-    snapshot: "Open an etcd snapshot",
+    snapshot: "Open an etcd snapshot: check or restore a backup",
     crashes: "Crash the leader 100 times: compare election timeouts",
     table: "Fault tolerance table, for 1 to 9 members",
     glossary: "Glossary of Raft and etcd",
@@ -66,6 +66,8 @@ export const paletteEn = {
       "Calculate and plan the size of a cluster: three or five members, sites, database size, quota, timeouts, memory, cores and disk space, for your keys and writes, for Kubernetes or for Patroni.",
     setup:
       "Start one member or three locally over TCP, use etcdctl and open the live view. Generate the flags, configuration, systemd units, TLS certificates and production files for your machines.",
+    snapshot:
+      "Back up a cluster with etcdctl snapshot save. Open the backup to check its keys and leases, and get the commands that restore it.",
   } as Readonly<Record<string, string>>,
   size: (size: number): string => (size === 1 ? "A new cluster of one" : `A new cluster of ${size} members`),
   undo: "Undo the last action",

@@ -9,6 +9,7 @@ import { setupHash } from "../pages/setup/sections.ts";
 import type { Sources } from "./documents.ts";
 import { FLAG_MEANINGS_ZH } from "./flags_zh.ts";
 import type { Entry } from "./kinds.ts";
+import { sentencesIn } from "./search_terms.ts";
 
 /** A row of a table that explains one flag, or a sentence. */
 interface Passage {
@@ -43,7 +44,7 @@ export function flagEntries(question: string, sources: Sources, language: Langua
 
 function passagesOf({ lessons, questions }: Sources, language: LanguageCode): readonly Passage[] {
   const sentences = (text: string, address: string) =>
-    text.split(/(?<=\.)\s+|(?<=。)/).map((one) => ({ text: one.trim(), address }));
+    sentencesIn(text).map((one) => ({ text: one, address }));
   const inLessons = lessons.flatMap((lesson) =>
     lesson.steps.flatMap(({ id, texts }): Passage[] => {
       const { before, background, after } = texts[language];
@@ -56,5 +57,8 @@ function passagesOf({ lessons, questions }: Sources, language: LanguageCode): re
     })
   );
   const guide = plainPath(ESSAY_PATH, language);
-  return [...inLessons, ...questions[language].flatMap(({ id, text }) => sentences(text, `${guide}#${id}`))];
+  return [
+    ...inLessons,
+    ...questions[language].flatMap(({ id, paragraphs }) => sentences(paragraphs.join(" "), `${guide}#${id}`)),
+  ];
 }

@@ -34,7 +34,9 @@ export function resultsFor(question: string, { language, entries, texts }: Searc
   // Actions, pages and terms are found by their names. Other texts are ranked by what they say, unless
   // the question is their whole title, or its part before a colon.
   const own = [...entries, ...pageEntries(language)];
-  const named = find([...own, ...texts?.entries[language] ?? []], question);
+  const findable = [...own, ...texts?.entries[language] ?? []];
+  const asTyped = find(findable, question);
+  const named = asTyped.length > 0 || texts === null ? asTyped : find(findable, texts.corrected(question));
   const ranked = texts?.search(question, language) ?? [];
   const flags = texts?.flags(question, language) ?? [];
   // A pasted command or error may name a flag too, but is about something else.

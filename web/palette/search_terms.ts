@@ -23,6 +23,11 @@ const LOSSES = [
   `(?<size>${COUNT})(?: |member|cluster|\\p{sc=Han}){0,12}fail[ 了]*(?<lost>${COUNT})`,
 ].map((pattern) => new RegExp(pattern, "gu"));
 
+/** A request that times out, as against an election timer: "a write that timed out", 超时的写入. */
+const REQUEST = "(?:write|request|请求)";
+const TIMEOUT = "(?<!election +)timeout";
+const REQUEST_TIMEOUT = new RegExp(`${REQUEST}[^.。]{0,30}${TIMEOUT}|${TIMEOUT}[^.。]{0,45}${REQUEST}`, "g");
+
 export const CHINESE = /\p{Script=Han}/u;
 
 export function searchTerms(text: string): string[] {
@@ -49,7 +54,12 @@ export function searchTerms(text: string): string[] {
     ...pairs,
     ...counts.map((pair) => pair.join("-")),
     ...lossesIn(plain),
+    ...Array.from(plain.matchAll(REQUEST_TIMEOUT), () => "request-timeout"),
   ];
+}
+
+export function sentencesIn(text: string): string[] {
+  return text.split(/(?<=\.)\s+|(?<=。)/).map((one) => one.trim());
 }
 
 /** "one-of-three" for "1 of 3 nodes" and for 三台挂了一台. Their single words would also find "two of three". */

@@ -2,7 +2,7 @@
 // does not reconnect when its stream ends.
 
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
-import { isEtcdError } from "#core/base/etcd_error.ts";
+import { ETCD_ERRORS, isEtcdError } from "#core/base/etcd_error.ts";
 import type { MemberId, Revision } from "#core/base/ids.ts";
 import { prefixEnd } from "#core/member/kv/requests.ts";
 import { AUTO_WATCH_ID } from "#core/member/kv/watch_hub.ts";
@@ -10,17 +10,19 @@ import type { ClientResponse } from "#core/member/io.ts";
 import type { WatchNotice } from "./lesson_events.ts";
 import type { ScriptRun } from "./script_run.ts";
 
+export const ENDED_WITHOUT_LEADER = "ended: no leader";
+
 export interface ClientStream {
   readonly name: string;
   readonly member: MemberId;
   readonly fromRevision: Revision;
   readonly key: string;
   readonly openedAtMs: number;
+  readonly requireLeader: boolean;
   readonly received: string[];
-  /** The new value in each event, with null for a deletion. */
-  readonly values: (string | null)[];
+  readonly events: WatchNotice["events"][number][];
   readonly onNotice: ((what: WatchNotice["what"], events: WatchNotice["events"]) => void) | null;
-  state: "opening" | "open" | "closed" | "compacted" | "broken";
+  state: "opening" | "open" | "closed" | "compacted" | "leaderless" | "broken";
 }
 
 export class ClientStreams {
@@ -64,8 +66,8 @@ export class ClientStreams {
       fragment: false,
     }, requireLeader);
     const openedAtMs = this.#run!.sim.nowMs;
-    const settings = { name, member, key, fromRevision, openedAtMs, onNotice };
-    this.#byRequest.set(requestId, { ...settings, received: [], values: [], state: "opening" });
+    const settings = { name, member, key, fromRevision, openedAtMs, requireLeader, onNotice };
+    this.#byRequest.set(requestId, { ...settings, received: [], events: [], state: "opening" });
   }
 
   /** In the order in which they were opened. */
@@ -112,8 +114,9 @@ export class ClientStreams {
     };
     if (isEtcdError(response)) {
       if (isLive(stream)) {
-        stream.state = "broken";
-        notify("broken");
+        stream.state = response.message === ETCD_ERRORS.noLeader.message ? "leaderless" : "broken";
+        if (stream.state === "leaderless") stream.received.push(ENDED_WITHOUT_LEADER);
+        notify(stream.state);
       }
       return true;
     }
@@ -131,7 +134,7 @@ export class ClientStreams {
         revision: kv.modRevision,
       }));
       for (const event of events) stream.received.push(formatEvent(event));
-      for (const { kind, value } of events) stream.values.push(kind === "put" ? value : null);
+      stream.events.push(...events);
       notify("events", events);
     }
     if (result.compactRevision > 0 && isLive(stream)) {

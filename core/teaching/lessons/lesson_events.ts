@@ -32,6 +32,8 @@ export type LessonEvent =
     readonly watcherCount: number;
     readonly upstreamCount: number;
   }
+  /** The client that held a lease has crashed. */
+  | { readonly kind: "abandoned" }
   /** The reader did something on the page that does not affect the cluster, such as opening a card. */
   | { readonly kind: "deed"; readonly words: readonly string[] }
   /** A member was started with flags, with success or without. */
@@ -64,7 +66,7 @@ export type LessonEvent =
 export interface WatchNotice {
   readonly kind: "watch";
   readonly name: string;
-  readonly what: "created" | "events" | "compacted" | "broken";
+  readonly what: "created" | "events" | "compacted" | "leaderless" | "broken";
   /** First revision asked for; 0 for "from now on". */
   readonly fromRevision: Revision;
   readonly events: readonly {

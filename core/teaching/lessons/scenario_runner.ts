@@ -246,9 +246,8 @@ export class ScenarioRunner {
     const member = at === null ? cluster.defaultEndpoint() : readMember(args, cluster, at);
     args.end();
     if (member === null) return "nobody runs";
-    if (!nowait) return outcomeText(yield* cluster.askAndWait(member, request));
-    cluster.journal.ask(member, request);
-    return `#${cluster.journal.history.operations.length} is on its way to ${cluster.names.shown(member)}`;
+    if (nowait) return cluster.askWithoutWaiting(member, request);
+    return outcomeText(yield* cluster.askAndWait(member, request));
   }
 
   // --- Time

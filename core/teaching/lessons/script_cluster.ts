@@ -94,6 +94,12 @@ export class ScriptCluster {
     return this.journal.history.operation(requestId)!;
   }
 
+  /** @returns a line with the number under which `answer` finds the response. */
+  askWithoutWaiting(member: MemberId, request: ClientRequest): string {
+    this.journal.ask(member, request);
+    return `#${this.journal.history.operations.length} is on its way to ${this.names.shown(member)}`;
+  }
+
   /** @returns why the action had no effect, or null. An action that sends a request has completed by then. */
   act(action: OperatorAction): string | null {
     // Discard earlier responses, so that they are not attributed to this action.

@@ -32,7 +32,10 @@ Deno.test("no lesson has a mistake in its files", () => {
 Deno.test("the path comes first, and newer lessons come after the lesson that they name", () => {
   const numbers = course.lessons.flatMap(({ number }) => number === null ? [] : [number]);
 
-  assert.deepEqual(numbers.join(" "), "1 2 3 8 4 20 27 28 15 16 25 21 22 23 24 26 17 9 19 10 11 12 18 13 14");
+  assert.deepEqual(
+    numbers.join(" "),
+    "1 2 3 8 4 20 27 29 28 15 16 25 21 22 23 24 26 17 9 19 10 11 12 18 13 14",
+  );
 });
 
 Deno.test("every lesson answers its own question, in both languages", () => {

@@ -1,4 +1,4 @@
-// The last lesson of the path, played on designs that solve briefs.
+// The lesson "your-cluster", played on designs that solve briefs.
 
 import assert from "node:assert/strict";
 import { withDesign } from "#core/teaching/lessons/course/own_design.ts";

@@ -8,7 +8,7 @@ const { lessons } = readCourse();
 const lessonOf = (name: string) => lessons.find(({ slug }) => slug.endsWith(name))!;
 
 Deno.test("members are introduced as nodes, and the lesson on size concludes with an odd number", () => {
-  const introduction = lessonOf("meet-the-crew").steps[1]!.texts;
+  const introduction = lessonOf("meet-the-crew").steps[0]!.texts;
   const conclusion = lessonOf("tolerance").texts;
 
   assert.match(textIn(introduction.en.before), /node/);

@@ -247,7 +247,7 @@ const CLAIMS: readonly (readonly [RegExp, (words, scene) => unknown])[] = [
     ({ write }, { now }) => latest(now).outcome === "ok" && newestWrite(now) === write,
   ],
   [
-    /^It was committed once (?<count>\d) of (?<all>\d) disks had it\.$/,
+    /^The write was committed once (?<count>\d) of (?<all>\d) disks had it\.$/,
     ({ count, all }, { now }) =>
       count >= now.quorum &&
       now.holdersOf(newestWrite(now)).length >= count && Number(all) === now.members.length,

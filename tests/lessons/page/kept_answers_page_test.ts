@@ -97,7 +97,7 @@ pageTest(
 );
 
 pageTest(
-  "the last lesson runs the design that solved the brief, to its end",
+  "lesson 7 runs the design that solved the brief, to its end",
   STILL,
   async ({ page, url }) => {
     const press = (name: string | RegExp) => page.getByRole("button", { name }).click();
@@ -127,7 +127,7 @@ pageTest(
 );
 
 pageTest(
-  "without a design, the last lesson and its files are for an example",
+  "without a design, lesson 7 and its files are for an example",
   STILL,
   async ({ page, url }) => {
     await page.goto(`${url}#/learn/your-cluster`);
@@ -156,7 +156,7 @@ pageTest("a wait does not play by itself while Why? is open", "blank", async ({ 
 
 pageTest("progress of format 1 keeps its place, and grows from there", STILL, async ({ page, url }) => {
   await page.goto(`${url}#/learn`);
-  await page.getByText("0 of 7").waitFor();
+  await page.getByText("0 of 8").waitFor();
   await page.evaluate(async ({ database, table }) => {
     const request = indexedDB.open(database);
     await new Promise((resolve) => request.onsuccess = resolve);

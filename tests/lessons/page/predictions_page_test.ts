@@ -23,7 +23,7 @@ pageTest(
     const numbered = lessons.filter(({ part }) => part !== "challenges");
     await page.getByRole("heading", { name: learnEn.title }).waitFor();
     await expect(page.locator("[data-lesson-row]")).toHaveCount(numbered.length);
-    await expect(page.locator("[data-lesson-row]:visible")).toHaveCount(7);
+    await expect(page.locator("[data-lesson-row]:visible")).toHaveCount(8);
     assert.deepEqual(
       await page.locator("[data-lesson-row] .n").allTextContents(),
       numbered.map((_, at) => `${at + 1}`),

@@ -52,6 +52,28 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
     keep: ["", "infra2 and infra3 refused", "only 2 logs lack y=2"],
   },
   "your-cluster": { run: ["", /^(?!.*(?:partition|stopped))/, /infra1: x=1[^;]*x=2/] },
+  "service-discovery": {
+    crash: [
+      "After 10 seconds",
+      "service at infra2: api1, ✕ crashed",
+      "gateway at infra3: watch /services/, ✓ lists nothing",
+      "infra1: no lease",
+      ...each([1, 2, 3], ": no api1"),
+    ],
+    silent: [
+      "Nothing",
+      "gateway at infra3: watch /services/, silent, lists api1",
+      "gateway at infra1: requires a leader, ✓ lists api2",
+      "infra3: no api2",
+      ...each([1, 2], ": api2 is up"),
+    ],
+    frozen: [
+      "Register again",
+      "service at infra2: renews api1, ✕ lease expired",
+      "service at infra2: registers api1, ✓ OK",
+      ...each([1, 2, 3], ": api1 is up"),
+    ],
+  },
   "log-repair": {
     paused: ["None", ...each([2, 3, 4, 5], ": empty (term 3, committed)")],
     repair: ["Three", "infra1: x=1 (term 1, committed), x=2 (term 2, committed), x=3 (term 2, committed);"],

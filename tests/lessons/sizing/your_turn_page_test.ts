@@ -2,10 +2,13 @@
 // "Your turn" in the page, and addresses that name no brief.
 
 import type { Page } from "playwright-core";
+import { learnEn } from "#web/pages/lessons/en.ts";
 import { yourTurnEn } from "#web/pages/lessons/your_turn/en.ts";
 import { pageTest } from "../../support/in_process.ts";
 import { assertShown, expect } from "../../support/shown.ts";
 import { TRIES } from "./your_turn_tries.ts";
+
+const TO_LESSON_7 = ".actions a[href*=your-cluster]";
 
 pageTest(
   "a seed opens its brief, where waste and giving up solve nothing",
@@ -30,6 +33,7 @@ pageTest(
 
     await page.getByText(yourTurnEn.titles.cheapest).waitFor();
     await expect(page.getByRole("link", { name: yourTurnEn.run }), "it survives no site").toHaveCount(0);
+    await expect(page.locator(TO_LESSON_7)).toHaveText([learnEn.nextLesson]);
   },
 );
 
@@ -63,6 +67,7 @@ pageTest(
       await expect(page.locator(".site.isFailed")).toHaveCount(drawn.failedSites);
       await (right === null ? press(yourTurnEn.cannot) : tryWith(right));
       await page.getByRole("link", { name: yourTurnEn.brief(at + 1, true) }).waitFor();
+      await expect(page.locator(TO_LESSON_7)).toHaveCount(1);
       if (at < 2) await page.getByRole("link", { name: yourTurnEn.next }).click();
     }
 

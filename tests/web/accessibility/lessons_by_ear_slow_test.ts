@@ -47,7 +47,7 @@ for (const [turn, language] of ["en", "zh"].entries()) {
         assert.deepEqual(sentences, [...new Set(sentences)], `"${pressed}" repeated itself`);
         assert(hasFocus, `"${pressed}" dropped the focus`);
       }
-      // This reader has no design, so the last lesson of the path shows an example.
+      // This reader has no design, so "your-cluster" shows an example.
       const shown = lesson.slug === "27-your-cluster" ? asExample(lesson) : lesson;
       for (const { id, texts } of shown.steps) {
         const { title, takeaway } = texts[language];

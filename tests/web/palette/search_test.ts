@@ -92,6 +92,39 @@ Deno.test("a misspelt word is found, and unrelated or empty input finds nothing"
   }
 });
 
+Deno.test("a typo finds what the right word does, even if it swaps letters or changes the word's stem", () => {
+  const listed = (query: string) =>
+    resultsFor(query, { language: "en", entries: [], texts }).map(({ id }) => id);
+
+  for (
+    const [typo, word] of [["qourum", "quorum"], ["snapshto", "snapshot"], [
+      "leader elction",
+      "leader election",
+    ]]
+  ) {
+    assert.notDeepEqual(listed(word!), []);
+    assert.deepEqual(listed(typo!), listed(word!));
+  }
+});
+
+Deno.test("a result shows the sentence that answers the question, and opens the step that has it", () => {
+  const wanted = [
+    ["en", "how do I back up etcd", /snapshot save/, "sizing/#recover"],
+    ["zh", "怎么备份 etcd", /snapshot save/, "zh/sizing/#recover"],
+    ["en", "is my write lost after a timeout", /timed out may have happened/, "sizing/#clients"],
+    ["zh", "写入超时了数据会丢吗", /超时的写入可能已经生效/, "zh/sizing/#clients"],
+    ["en", "why is initial-cluster ignored on restart", /./, "#/learn/static-start/again"],
+    ["zh", "must a healthy service register again", /重新注册|注册/, "#/learn/service-discovery/frozen"],
+  ] as const;
+
+  for (const [language, question, sentence, address] of wanted) {
+    const [first] = resultsFor(question, { language, entries: [], texts });
+
+    assert.equal(first!.address, address, question);
+    assert.match(first!.note!, sentence);
+  }
+});
+
 Deno.test("the list that the visitor sees begins with the page or the text that answers the query", () => {
   const wanted = {
     "page lab": [
@@ -212,6 +245,8 @@ const firstResult = (question: string) => {
 Deno.test("a learner's questions find their lesson first, and a term opens a step that is about it", () => {
   const wanted = {
     "quiz": "lesson exam",
+    "service discovery": "lesson service-discovery",
+    "服务发现": "lesson service-discovery",
     "what port does etcd use": "lesson meet-the-crew",
     "etcd 用什么端口": "lesson meet-the-crew",
     "is it safe to read from a follower": "lesson stale-leader",
@@ -251,7 +286,7 @@ for (const [half, answeredCountMin] of [["tuned", 31], ["untuned", 27]] as const
 Deno.test("the best three results come first, whatever their kind, and the others follow by kind", () => {
   const kinds = ["lesson", "essay", "lesson", "word", "essay", "lesson", "essay"];
   const ranked = kinds.map((kind, rank) => ({ kind, id: `${rank + 1}`, title: "", also: "" }));
-  const stub = { entries: { en: [] }, search: () => ranked, flags: () => [] };
+  const stub = { entries: { en: [] }, search: () => ranked, flags: () => [], corrected: () => "xyzzy" };
 
   const results = resultsFor("xyzzy", { language: "en", entries: [], texts: stub });
 
@@ -290,7 +325,8 @@ Deno.test("questions about one member, and about members that cannot reach each 
 
   for (const [question, sentence] of Object.entries(wanted)) {
     assert.match(
-      essayQuestions().en.find(({ id }) => `essay ${id}` === firstResult(question))?.text ?? "",
+      essayQuestions().en.find(({ id }) => `essay ${id}` === firstResult(question))?.paragraphs.join(" ") ??
+        "",
       sentence,
       question,
     );

@@ -1,6 +1,6 @@
 <script lang="ts">
 // The course index: one path through the course, with the other lessons folded under it.
-import { COURSE_PATH } from "#core/teaching/lessons/course/lesson.ts";
+import { COURSE_PATH, OWN_SERVICE } from "#core/teaching/lessons/course/lesson.ts";
 import type { GlossaryTerm, Lesson } from "#core/teaching/lessons/mod.ts";
 import { saveFile } from "#web/kit/save_file.ts";
 import type { LearnStrings } from "./en.ts";
@@ -32,6 +32,7 @@ const current = $derived(
   course.lessons.find((lesson) => progress.stateOf(lesson.slug) === "begun") ??
     course.lessons.find((lesson) => progress.stateOf(lesson.slug) === "new"),
 );
+const unfinished = $derived(path.filter(({ slug }) => progress.stateOf(slug) !== "done"));
 const exam = $derived(progress.records.get(EXAM_SLUG));
 
 const save = () => saveFile("flotilla-progress.json", "application/json", progress.toText());
@@ -48,6 +49,7 @@ const save = () => saveFile("flotilla-progress.json", "application/json", progre
       </span>
       <b data-done={doneIn(path)}>{text.progress(doneIn(path), path.length)}</b>
     </p>
+    {#if unfinished[0]?.slug === OWN_SERVICE}<p class="text-md mb-12">{text.clusterFinished}</p>{/if}
     <LessonList lessons={path} {current} {progress} {text} />
     <h2 class="text-xl mt-24 mb-8">{text.beyond}</h2>
     {#each parts as part (part)}

@@ -1,6 +1,6 @@
 <script lang="ts">
 // A lesson's text panel, shown beside its picture or beside the full playground.
-import { OWN_CLUSTER } from "#core/teaching/lessons/mod.ts";
+import { OWN_CLUSTER, OWN_SERVICE } from "#core/teaching/lessons/mod.ts";
 import { shortcutKey } from "../../kit/shortcuts.ts";
 import { course } from "virtual:lessons";
 import { lessonPosition } from "../../addresses/lessons.ts";
@@ -13,7 +13,8 @@ import GoalButton from "./GoalButton.svelte";
 import LessonEnd from "./LessonEnd.svelte";
 import type { LessonSession } from "./lesson_session.svelte.ts";
 import NotKept from "./NotKept.svelte";
-import PathEnd from "./PathEnd.svelte";
+import OwnClusterEnd from "./OwnClusterEnd.svelte";
+import OwnServiceEnd from "./OwnServiceEnd.svelte";
 import StepColumn from "./StepColumn.svelte";
 import StepDots from "./StepDots.svelte";
 import WhatIfCard from "./WhatIfCard.svelte";
@@ -101,7 +102,8 @@ function onkeydown(event: KeyboardEvent): void {
       {lesson}
       {text}
       onagain={() => lessonSession.progress?.resetLesson(lesson)} />
-  {:else if step === null && lesson.slug === OWN_CLUSTER}<PathEnd {lesson} {text} />
+  {:else if step === null && lesson.slug === OWN_CLUSTER}<OwnClusterEnd {lesson} {text} />
+  {:else if step === null && lesson.slug === OWN_SERVICE}<OwnServiceEnd {lessonSession} {text} />
   {:else if step === null}<LessonEnd {lessonSession} {text} />
   {:else}{#key step}<StepColumn {lessonSession} {step} {text} />{/key}{/if}
   {#if isDocked}

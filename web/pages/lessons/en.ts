@@ -15,6 +15,8 @@ export const learnEn = {
   title: "Watch a cluster, size it, then run a real one",
   lede: "In each lesson you predict what a cluster will do, or try to break it yourself.",
   progress: (done: number, all: number) => `${done} of ${all}`,
+  clusterFinished:
+    "You have finished all seven lessons on the cluster. The eighth is about programs that use it.",
   playsByItself: "plays by itself",
   kept: "Progress is saved in this browser. (Safari deletes saved data after a week without a visit.)",
   notKept: (why: string) => `Your progress cannot be saved: ${why}. Everything else works.`,
@@ -106,6 +108,16 @@ export const learnEn = {
   finished: "What you have learned",
   pathFinished: "What you now know",
   notPlayed: (title: string) => `Not played yet: ${title}`,
+  ownService: {
+    run: "Now try it on real members. In a clone of Flotilla, start three, with their live view:",
+    node: "In a second terminal, start a service and a gateway that follow these rules. With Node:",
+    deno: "Or with Deno:",
+    cut:
+      "Click infra1 in the live view, and isolate it. Within 20 seconds, the renewals and the watch move to infra2.",
+    guide: "The rules, with their settings in Go, are in ",
+    guideFile: "docs/service-discovery.md",
+    stop: ".",
+  },
   runExample: "Run the example design as real processes:",
   runDesign: "Run your design as real processes:",
   recap: (part: string) => `Earlier in “${part}”`,
@@ -188,7 +200,10 @@ export const learnEn = {
     lease: (seconds: number) => `The lease has ${seconds} s left.`,
     watched: (changes: string) => `The watch delivered: ${changes}.`,
     deletion: "key deleted",
+    listing: { put: (name: string) => `${name} added`, delete: (name: string) => `${name} deleted` },
     compacted: ["The watch failed.", "Its revision has been compacted."] as Caption,
+    leaderless: ["The watch failed.", "Its member has no leader."] as Caption,
+    expired: ["The renewal failed.", "The lease has expired."] as Caption,
     timedOut: {
       write: "The write timed out.",
       read: "The read timed out.",

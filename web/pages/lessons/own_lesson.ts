@@ -1,4 +1,4 @@
-// The last lesson of the path, for the reader's design. Without one, it says that it shows an example.
+// The lesson "your-cluster", for the reader's design. Without one, it says that it shows an example.
 
 import type { Placement } from "#core/cluster/sites/placement.ts";
 import { printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";

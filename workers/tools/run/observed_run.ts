@@ -24,6 +24,7 @@ export interface Attempt {
 export interface OpenedWatch {
   readonly member: MemberId;
   readonly create: WatchCreate;
+  readonly requireLeader: boolean;
 }
 
 export class ObservedRun extends DirectRun {
@@ -53,8 +54,8 @@ export class ObservedRun extends DirectRun {
     return refusal;
   }
 
-  override watch(member: MemberId, create: WatchCreate, requireLeader?: boolean): number {
-    this.watches.push({ member, create });
+  override watch(member: MemberId, create: WatchCreate, requireLeader = false): number {
+    this.watches.push({ member, create, requireLeader });
     return super.watch(member, create, requireLeader);
   }
 

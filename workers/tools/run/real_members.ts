@@ -112,11 +112,12 @@ export class RealMembers implements Members {
 
   async #playWatch(line: SimulatedLine, comparison: Comparison): Promise<RealResult[]> {
     const { command, watch, nameOf } = line;
-    const name = command.words.find((word) => !/^(prefix$|from=|times=|at=)/.test(word)) ?? "";
+    const name = command.words.find((word) => !/^(prefix$|require-leader$|from=|times=|at=)/.test(word)) ??
+      "";
     if (watch !== null || command.name === "unwatch") this.#watches.get(name)?.close();
     if (watch !== null) {
       const member = nameOf(watch.member), { startRevision } = watch.create;
-      const opened = new RealWatch(this.#cluster.local.member(member).clientUrl, watch.create);
+      const opened = new RealWatch(this.#cluster.local.member(member).clientUrl, watch);
       this.#watches.set(name, opened);
       const words = `watch ${startRevision > 0 ? `--rev=${startRevision} ` : ""}${
         keyRangeWords(watch.create)

@@ -29,11 +29,15 @@ export class RealRequests {
       if (request.kind === "memberAdd" || request.kind === "memberRemove") {
         await delay(Math.max(0, this.#cluster.connectedAtMs + HEALTH_INTERVAL_MS - performance.now()));
       }
+      const { local } = this.#cluster, name = nameOf(member);
+      const isPaused = local.isRunning(name) && !local.awake.some((one) => one.name === name);
       let response: RealResponse;
       const answered = waitFor(async () => {
         response = await this.#cluster.call(nameOf(member), call.request);
         // As in etcd's client, a read that was interrupted by an election is repeated.
         if (request.kind === "range" && response.error?.includes("leader changed")) return false;
+        // A renewal has no deadline there, so it waits for a paused member.
+        if (request.kind === "leaseKeepAlive" && isPaused && response.error !== undefined) return false;
         return outcome !== "ok" || !NOT_YET.test(response.error ?? "");
       });
       this.#pending.set(requestId, answered.then(() => response));

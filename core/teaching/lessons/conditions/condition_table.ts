@@ -134,6 +134,8 @@ const CONDITIONS: Readonly<Record<string, (words: readonly string[]) => Conditio
   "proxy-killed : the proxy is gone and the cluster has its leader": watching.proxyKilled,
   "proxy-turned : the proxy turned from a failing member to another": watching.proxyFailedOver,
   "expired <prefix> : a watch is told of a deletion that no client asked for": watching.expired,
+  "registered-again : a renewal finds its lease expired, and then a key is put with a lease":
+    watching.registeredAgain,
   "compare-fails : a transaction's comparison does not hold": watching.compareFails,
   "replayed <count> : a watch is told so many changes that were made before it": watching.replayed,
   "watch-compacted : a watch from too far back is ended": watching.watchCompacted,

@@ -54,6 +54,17 @@ function revisionOf(response: ClientResponse | null): Revision | null {
   return response && !isEtcdError(response) ? response.header.revision : null;
 }
 
+export function* registeredAgain(): ConditionMonitor {
+  yield* until((moment) => {
+    const response = completedOperation(moment)?.response;
+    return response?.kind === "ok" && response.result.kind === "leaseKeepAlive" && response.result.ttl <= 0;
+  });
+  yield* until((moment) => {
+    const { request, outcome } = completedOperation(moment) ?? {};
+    return outcome === "ok" && request?.kind === "put" && request.lease !== "";
+  });
+}
+
 export const compareFails = when((moment) => {
   const response = completedOperation(moment)?.response;
   return response?.kind === "ok" && response.result.kind === "txn" && !response.result.succeeded;

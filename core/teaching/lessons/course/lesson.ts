@@ -92,6 +92,8 @@ export interface Layers {
    * requests are drawn. Null draws no clients.
    */
   readonly clients: readonly string[] | null;
+  /** The clients are drawn as a service, which holds a lease, and a gateway, which watches. */
+  readonly hasPrograms: boolean;
   readonly logs: ShownLogs | null;
   /** The keys whose values are drawn in each member's store. */
   readonly keys: readonly string[];
@@ -199,7 +201,13 @@ export const BEFORE_YOUR_TURN = "20-two-sites";
 /** The lesson that runs the reader's design from "Your turn". */
 export const OWN_CLUSTER = "27-your-cluster";
 
-/** The lessons that come first: failover, elections, replication, partitions, size, sites, a real cluster. */
+/** The lesson that ends the path. */
+export const OWN_SERVICE = "29-service-discovery";
+
+/**
+ * The lessons that come first: failover, elections, replication, partitions, size, sites, a real cluster, and a
+ * service that uses it.
+ */
 export const COURSE_PATH: readonly string[] = [
   "01-meet-the-crew",
   "02-election",
@@ -208,6 +216,7 @@ export const COURSE_PATH: readonly string[] = [
   "04-tolerance",
   BEFORE_YOUR_TURN,
   OWN_CLUSTER,
+  OWN_SERVICE,
 ];
 
 export interface LessonText {

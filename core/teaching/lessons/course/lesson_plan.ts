@@ -133,7 +133,7 @@ function emptyStep(id: string): PlannedStep {
     conditions: [],
     board: null,
     moves: null,
-    shows: { clients: null, logs: null, keys: [], gauge: null, without: null },
+    shows: { clients: null, hasPrograms: false, logs: null, keys: [], gauge: null, without: null },
     optional: false,
     showsBallot: false,
     showsVersion: false,
@@ -234,13 +234,14 @@ function readBoard([kind, name = ""]: readonly string[], fail: (message: string)
 function readLayer([name, ...words]: readonly string[], fail: (message: string) => void): Partial<Layers> {
   if (name === "database" || name === "lease" || name === "revisions") return { gauge: name };
   if (name === "clients" && words.every((word) => /^n\d$/.test(word))) return { clients: words };
+  if (name === "programs" && words.length === 0) return { clients: [], hasPrograms: true };
   if (name === "store" && words.length > 0) return { keys: words };
   const without = DROPPED_RULES.find((rule) => rule === words.join());
   if (name === "without" && without) return { without };
   const logs = name === "logs" || name === "writes" ? readLogRange(words.join(" ")) : null;
   if (logs) return { logs };
   fail(
-    "expected show ballot, version, servers, database, lease, revisions, clients [<member>…], store <key>…, " +
+    "expected show ballot, version, servers, database, lease, revisions, programs, clients [<member>…], store <key>…, " +
       `without ${
         DROPPED_RULES.join("|")
       }, or logs [<first>-[<last>]] with at most ${SHOWN_ENTRIES_MAX} entries`,

@@ -2,16 +2,15 @@
 
 import { fromUtf8 } from "#core/base/bytes.ts";
 import type { ClientOperation } from "#core/cluster/verification/history.ts";
-import type { LessonEvent } from "../lesson_events.ts";
+import type { LessonEvent, WatchNotice } from "../lesson_events.ts";
 
 export type Outcome =
   | { readonly kind: "written"; readonly pair: string; readonly ms: number }
   | { readonly kind: "read"; readonly pair: string | null; readonly version: number }
   | { readonly kind: "compared"; readonly holds: boolean; readonly found: string }
   | { readonly kind: "lease"; readonly secondsLeft: number }
-  /** New values, with null for a deletion. */
-  | { readonly kind: "watched"; readonly values: readonly (string | null)[] }
-  | { readonly kind: "compacted" }
+  | { readonly kind: "watched"; readonly events: WatchNotice["events"] }
+  | { readonly kind: "compacted" | "leaderless" | "expired" }
   | {
     readonly kind: "failed";
     readonly request: "write" | "read" | "change";
@@ -26,9 +25,8 @@ const VALUE_LENGTH_MAX = 14;
 export function outcomeOf(event: LessonEvent): Outcome | null {
   if (event.kind === "answered") return responseOutcome(event.operation);
   if (event.kind !== "watch") return null;
-  if (event.what === "compacted") return { kind: "compacted" };
-  const values = event.events.map(({ kind, value }) => kind === "put" ? value : null);
-  return values.length === 0 ? null : { kind: "watched", values };
+  if (event.what === "compacted" || event.what === "leaderless") return { kind: event.what };
+  return event.events.length === 0 ? null : { kind: "watched", events: event.events };
 }
 
 function responseOutcome({ request, response, invokedAtMs, returnedAtMs }: ClientOperation): Outcome | null {
@@ -55,6 +53,8 @@ function responseOutcome({ request, response, invokedAtMs, returnedAtMs }: Clien
       const found = result.responses.flatMap((one) => one.kind === "range" ? one.kvs.map(pairOf) : []);
       return { kind: "compared", holds: result.succeeded, found: found.join(", ") };
     }
+    case "leaseKeepAlive":
+      return result.ttl > 0 ? null : { kind: "expired" };
     case "leaseTimeToLive":
       return { kind: "lease", secondsLeft: Math.max(0, result.ttl) };
     default:

@@ -134,6 +134,26 @@ export const CLAIMS: Readonly<Record<string, Claim>> = {
       timesOut("put x 2"),
     ],
   },
+  "service-discovery/crash": {
+    en: "The watch reports the deletion of a crashed service's key once its lease has run out.",
+    zh: "崩溃的服务的租约到期后，监听收到了它的键的删除事件。",
+    observations: [["heard gateway", "delete /services/api1", ""]],
+  },
+  "service-discovery/silent": {
+    en:
+      "An isolated member sends a watch nothing, and refuses one that requires a leader. Another member sends the missed changes.",
+    zh: "被隔离的成员不给监听发任何内容，并拒绝要求有领导者的监听；另一个成员补发了错过的变化。",
+    observations: [
+      ["heard gateway", "put /services/api1", "put /services/api2"],
+      ["heard strict", "ended: no leader", "nothing yet"],
+      ["heard moved", "put /services/api2", "nothing yet"],
+    ],
+  },
+  "service-discovery/frozen": {
+    en: "A lease expires while its renewal waits at a frozen member, and cannot be renewed afterwards.",
+    zh: "续约卡在暂停的成员上时，租约过期了，之后也无法再续。",
+    observations: [["run until=answers", "has expired", "is alive"]],
+  },
   "leases/expire": {
     en: "A watch reports the deletion of the key whose lease was not renewed.",
     zh: "租约没有续期，watch 收到了该键的删除事件。",

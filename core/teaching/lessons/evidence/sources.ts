@@ -99,6 +99,7 @@ export const LESSON_SOURCES: Readonly<Record<string, readonly Source[]>> = {
   "two-sites": [FAILURES, PERFORMANCE],
   "forced-recovery": [RECOVERY],
   "your-cluster": [FAILURES],
+  "service-discovery": [API, FAILURES],
   "tie-breaker": [TUNING, LEARNER, thesis("11.7")],
   "moving-members": [RECONFIGURATION],
   "database-growth": [MAINTENANCE],

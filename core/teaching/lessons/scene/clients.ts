@@ -6,8 +6,11 @@ import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import { type StaleRead, staleReadOf } from "#core/cluster/verification/stale_read.ts";
 import type { Journal } from "../journal.ts";
 import { PROXY_STREAM } from "../proxy.ts";
+import type { Gateway, Service } from "./programs.ts";
 
-export type Client = { readonly member: MemberId } & ({ readonly kind: "idle" } | Caller | Watcher);
+export type Client =
+  & { readonly member: MemberId }
+  & ({ readonly kind: "idle" } | Caller | Watcher | Service | Gateway);
 
 export interface Caller {
   readonly kind: "writer" | "reader" | "operator";
@@ -24,7 +27,7 @@ export interface Watcher {
   readonly fromRevision: Revision;
   /** Null stands for a deletion. */
   readonly values: readonly (string | null)[];
-  readonly failure: "compacted" | "broken" | null;
+  readonly failure: "compacted" | "leaderless" | "broken" | null;
 }
 
 /** More do not fit side by side on a phone. */
@@ -47,15 +50,15 @@ export function clientsOf(
   }));
   const watches = streams.all.filter(({ name, state }) => name !== PROXY_STREAM && state !== "closed");
   const watchers = watches.slice(-CLIENT_COUNT_MAX).map((
-    { member, openedAtMs, key, fromRevision, values, state },
+    { member, openedAtMs, key, fromRevision, events, state },
   ) => ({
     kind: "watcher" as const,
     member,
     sinceMs: openedAtMs,
     key,
     fromRevision,
-    values: [...values],
-    failure: state === "compacted" || state === "broken" ? state : null,
+    values: events.map(({ kind, value }) => kind === "put" ? value : null),
+    failure: state === "compacted" || state === "leaderless" || state === "broken" ? state : null,
   }));
   const recent = [...callers, ...watchers].filter(({ sinceMs }) => sinceMs >= fromMs);
   const latest = new Map(recent.map((client) => [`${client.kind} ${client.member}`, client]));

@@ -69,7 +69,7 @@ export const movesEn = {
   outOfReach: (write: string) => `${write} is committed now, so it can no longer be erased.`,
   committedBy: (leader: string) => `${leader} had it when it won, and copied it to a majority.`,
   written: (write: string) => `The write ${write} succeeded.`,
-  committed: (count: number, all: number) => `It was committed once ${count} of ${all} disks had it.`,
+  committed: (count: number, all: number) => `The write was committed once ${count} of ${all} disks had it.`,
   timedOut: { write: "The write timed out.", read: "The read timed out." },
   noQuorum: (member: string, { count, all, needed }: { count: number; all: number; needed: number }) =>
     count === 1

@@ -61,7 +61,7 @@ export const movesZh: MoveStrings = {
   outOfReach: (write) => `${write} 已经提交，再也抹不掉了。`,
   committedBy: (leader) => `${leader} 带着它当选，又把它复制给了多数成员。`,
   written: (write) => `写入 ${write} 成功。`,
-  committed: (count, all) => `${all} 块磁盘中有 ${count} 块写好后，它就提交了。`,
+  committed: (count, all) => `${all} 块磁盘中有 ${count} 块写好后，这次写入就提交了。`,
   timedOut: { write: "写入超时。", read: "读取超时。" },
   noQuorum: (member, { count, all, needed }) =>
     count === 1

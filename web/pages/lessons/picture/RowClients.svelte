@@ -46,18 +46,22 @@ function describe(client: Client) {
   const words = clientWords(client, scene.frame, { text, showsTimes });
   const member = memberNameOf(scene.frame, client.member);
   const letter = ready.length > 1 ? "AB"[ready.map(longName).indexOf(member)] : undefined;
-  const name = client.kind === "operator" ? text.operator : `${text.client} ${letter ?? ""}`.trim();
+  const isProgram = client.kind === "service" || client.kind === "gateway";
+  const role = client.kind === "operator" ? text.operator : `${text.client} ${letter ?? ""}`.trim();
+  const name = isProgram ? text.programs[client.kind] : role;
   const lines = [words.request, SIGNS[words.state] + words.response];
   const width = Math.max(widthMin, ...lines.map((line) => wordWidth(line, fontSize) + 2 * fontSize));
   const label = page.text.about(text.through(name, member), lines.filter(Boolean).join(", "));
-  const isEarlier = "operation" in client && words.state !== "waiting" && client !== scene.clients.at(-1);
+  const isEarlier = isProgram
+    ? client.isEarlier
+    : "operation" in client && words.state !== "waiting" && client !== scene.clients.at(-1);
   return {
     ...words,
     isEarlier,
     isTroubled: words.state === "failed" || words.state === "stale",
     // A watch waits all the time.
     isBlocked: words.state === "waiting" && "operation" in client,
-    key: client.kind + member,
+    key: client.kind + member + (isProgram && isEarlier),
     member,
     name,
     label,

@@ -5,6 +5,7 @@ import { answersTo, quorumIn } from "#core/cluster/frame/quorum.ts";
 import { isUp, isVoter, splitLeaders, workingLeader } from "#core/cluster/frame/reading.ts";
 import type { LessonStep, Outcome } from "#core/teaching/lessons/mod.ts";
 import type { Caption, LearnStrings } from "../en.ts";
+import { serviceNameOf } from "./scene_words.ts";
 
 export function stateCaption(frame: ClusterFrame, text: LearnStrings["state"]): Caption {
   if (frame.violation) return text.violated;
@@ -46,7 +47,7 @@ export function serversCaption({ members }: ClusterFrame, text: LearnStrings["st
 export function outcomeWords(
   outcome: Outcome,
   text: LearnStrings["outcome"],
-  { showsTimes }: Pick<LessonStep, "showsTimes">,
+  { showsTimes, shows }: Pick<LessonStep, "showsTimes" | "shows">,
 ): readonly [...Caption, short: string] {
   switch (outcome.kind) {
     case "written":
@@ -64,11 +65,16 @@ export function outcomeWords(
     case "lease":
       return [text.lease(outcome.secondsLeft), "", `${outcome.secondsLeft} s`];
     case "watched": {
-      const changes = outcome.values.map((value) => value ?? text.deletion).join(", ");
+      const changes = outcome.events.map(({ kind, key, value }) => {
+        if (shows.hasPrograms) return text.listing[kind](serviceNameOf(key));
+        return kind === "put" ? value : text.deletion;
+      }).join(", ");
       return [text.watched(changes), "", changes];
     }
     case "compacted":
-      return [...text.compacted, text.error];
+    case "leaderless":
+    case "expired":
+      return [...text[outcome.kind], text.error];
     case "failed": {
       const { request, isTimeout, message } = outcome;
       return isTimeout

@@ -9,6 +9,7 @@ import type { LogCell } from "#core/member/view/view.ts";
 import { type Outcome, outcomeOf } from "#core/teaching/lessons/mod.ts";
 import { pairOf } from "#core/teaching/lessons/course/outcome.ts";
 import type { Caller, Client, Watcher } from "#core/teaching/lessons/scene/clients.ts";
+import type { Gateway, Service } from "#core/teaching/lessons/scene/programs.ts";
 import type { Scene } from "#core/teaching/lessons/scene/scene.ts";
 import type { SceneStrings } from "./en.ts";
 
@@ -33,6 +34,8 @@ interface Wording {
 export function clientWords(client: Client, frame: ClusterFrame, wording: Wording): ClientWords {
   const { text } = wording;
   if (client.kind === "idle") return { request: "", response: text.idle, state: "idle" };
+  if (client.kind === "service") return serviceWords(client, text);
+  if (client.kind === "gateway") return gatewayWords(client, text);
   if (client.kind === "watcher") {
     return { request: text.watch(withoutFolder(client.key), client.fromRevision), ...eventsOf(client, text) };
   }
@@ -113,6 +116,32 @@ function eventsOf({ failure, values }: Watcher, text: SceneStrings): Response {
   if (values.length === 0) return { state: "waiting", response: text.waiting };
   const isDeleted = values.at(-1) === null;
   return { state: "ok", response: isDeleted ? text.deleted : values.map((value) => value ?? "–").join(", ") };
+}
+
+function serviceWords({ key, activity, state }: Service, text: SceneStrings): ClientWords {
+  const name = serviceNameOf(key);
+  if (state === "crashed") return { request: name, response: text.programs.crashed, state: "failed" };
+  const request = text.programs[activity](name);
+  if (state === "waiting") return { request, response: text.waiting, state };
+  if (state === "ok") return { request, response: "OK", state };
+  return { request, response: text.programs[state], state: "failed" };
+}
+
+function gatewayWords(gateway: Gateway, text: SceneStrings): ClientWords {
+  const { prefix, requireLeader, listed, state } = gateway;
+  const request = requireLeader ? text.programs.requiresLeader : text.watch(prefix, 0);
+  if (state === "leaderless" || state === "broken") {
+    return { request, response: text[state], state: "failed" };
+  }
+  const names = listed.map(serviceNameOf).join(", ");
+  return state === "silent"
+    ? { request, response: text.programs.silent(names), state: "stale" }
+    : { request, response: text.programs.lists(names), state };
+}
+
+/** "/services/api1" becomes "api1". */
+export function serviceNameOf(key: string): string {
+  return key.slice(key.lastIndexOf("/") + 1);
 }
 
 /** Watch's words for the entries that members write by themselves. */

@@ -32,7 +32,7 @@ interface Props {
   readonly learnText: LearnStrings;
   /** The address of the next lesson, for skipping the brief. */
   readonly nextLesson: string;
-  /** The ways to go on from a solved brief. The last lesson can run only a design that survives a site. */
+  /** The ways to go on from a solved brief. The next lesson can run only a design that survives a site. */
   readonly onward: Snippet<[canRun: boolean]>;
 }
 let { id, progress, learnText, nextLesson, onward }: Props = $props();

@@ -44,11 +44,11 @@ function otherBrief(present: number): BriefId {
 </script>
 
 {#snippet onward(canRun: boolean)}
-  {#if following}<a class="btn primary big" href={yourTurnHash(following)}>{words.next}</a>
-  {:else}
-    {#if canRun}<a class="btn primary big" href={ownCluster}>{words.run}</a>{/if}
-    <a class={["btn big", { primary: !canRun }]} href={another}>{words.another}</a>
-  {/if}
+  {#if following}<a class="btn primary big" href={yourTurnHash(following)}>{words.next}</a>{/if}
+  <a class={["btn big", { primary: !following }]} href={ownCluster}>
+    {canRun ? words.run : text.nextLesson}
+  </a>
+  {#if !following}<a class="btn big" href={another}>{words.another}</a>{/if}
 {/snippet}
 
 <div class="page-layout">

@@ -51,7 +51,7 @@ export function saveAttempt(
   });
 }
 
-/** Makes the design for the brief in an address the one that the last lesson runs from now on. */
+/** Makes the design for the brief in an address the one that the next lesson runs from now on. */
 export function chooseDesign(progress: CourseProgress, query: URLSearchParams): void {
   const id = briefIn(query), nowMs = Date.now();
   if (id && hasSolved(progress, id)) {
@@ -60,7 +60,7 @@ export function chooseDesign(progress: CourseProgress, query: URLSearchParams): 
 }
 
 /**
- * The reader's design for the last lesson, which stops a site: of the solutions that survive that, the one that was
+ * The reader's design for the next lesson, which stops a site: of the solutions that survive that, the one that was
  * found or chosen last. Null if there is none.
  */
 export function ownPlacement({ records }: CourseProgress): Placement | null {

@@ -1,24 +1,27 @@
 <script lang="ts">
-// The end of the path: the answer of each of its lessons, the command that runs the reader's design, and where
-// to go from here.
+// The end of the lessons on the cluster: the command that runs the reader's design, each earlier lesson's answer,
+// and where to go from here.
 import { course } from "virtual:lessons";
-import { COURSE_PATH, type Lesson } from "#core/teaching/lessons/mod.ts";
+import { type Lesson, OWN_CLUSTER, OWN_SERVICE } from "#core/teaching/lessons/mod.ts";
 import { lessonHash } from "#web/addresses/lessons.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import { hashOf } from "#web/addresses/place.ts";
 import type { LearnStrings } from "./en.ts";
 import OwnCommands from "./OwnCommands.svelte";
 import { designOf } from "./own_lesson.ts";
 import { takesFocus } from "./takes_focus.ts";
 
 interface Props {
-  /** The last lesson, with the reader's design. */
+  /** The lesson, with the reader's design. */
   readonly lesson: Lesson;
   readonly text: LearnStrings;
 }
 let { lesson, text }: Props = $props();
 const page = getPage();
-const path = course.lessons.filter(({ slug }) => COURSE_PATH.slice(0, -1).includes(slug));
+const path = course.lessons.slice(
+  0,
+  course.lessons.findIndex(({ slug }) => slug === OWN_CLUSTER),
+);
+const following = course.lessons.find(({ slug }) => slug === OWN_SERVICE)!;
 const command = $derived(lesson.steps[0]!.texts[page.language].after.find(({ kind }) => kind === "code")!);
 const design = $derived(designOf(lesson)!);
 </script>
@@ -39,7 +42,7 @@ const design = $derived(designOf(lesson)!);
   {/each}
 </ul>
 <p class="onward hstack wrap gap-12 on-panel">
-  <a class="btn primary big" href={hashOf("learn")}>{text.beyond}</a>
+  <a class="btn primary big" href={lessonHash(following)}>{text.nextLesson}</a>
   <a class="btn big" href={design.filesHash}>{text.ways.setup}</a>
 </p>
 
