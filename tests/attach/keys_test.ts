@@ -6,13 +6,14 @@ import { pageTest } from "../support/in_process.ts";
 import { accountOf } from "../support/page_parts.ts";
 import { expect } from "../support/shown.ts";
 import { connect, keyEditor, pressInEditor, row, showKeys, typeNewKey, valueField } from "./attach_steps.ts";
+import { leaseOf, reportOf } from "./client_reports.ts";
 import { MockMembers } from "./mock_members.ts";
 import { MockStore } from "./mock_store.ts";
 
 const API1 = "/services/api/api1";
 
-async function openKeys(page: Page, url: string): Promise<MockStore> {
-  const members = new MockMembers(page), store = new MockStore(page);
+async function openKeys(page: Page, url: string, members = new MockMembers(page)): Promise<MockStore> {
+  const store = new MockStore(page);
   store.grant(1);
   store.put(API1, '{"weight":1}', 1);
   store.put("limit", "10");
@@ -92,7 +93,7 @@ pageTest("no write replaces a value that was not seen, and the typed text stays"
 });
 
 pageTest("rows show what differs, as text, and why a key is gone", "blank", async ({ page, url, note }) => {
-  const store = await openKeys(page, url);
+  const members = new MockMembers(page), store = await openKeys(page, url, members);
   store.grant(0xabc, 60);
   store.put("/services/api/<b>2</b>", "<img src=x>", 1);
   store.put("/services/api/v2/a", "1");
@@ -107,6 +108,17 @@ pageTest("rows show what differs, as text, and why a key is gone", "blank", asyn
   store.revoke(1);
 
   await row(page, "/services/api/<b>2</b>").getByText("lease is gone").waitFor();
+  const ended = {
+    how: "expired",
+    count: 1,
+    keyCount: 1,
+    index: 9,
+    ttl: 10,
+    ...leaseOf(API1),
+    id: "1".padStart(16, "0"),
+  };
+  members.report(1, reportOf({ endedLeases: [ended] }));
+  await row(page, "/services/api/<b>2</b>").getByText("lease expired").waitFor();
   await row(page, API1).getByText("deleted").waitFor();
   await note("rows", page.getByRole("region", { name: "Keys" }));
 });

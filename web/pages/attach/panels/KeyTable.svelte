@@ -21,6 +21,10 @@ const keyless = $derived(leases.keyless.filter((id) => !leased.has(id)));
 function reasonOf({ lease }: KeyRow, goneAtMs: number): string {
   const read = lease === null ? undefined : leases.reads.get(lease);
   if (lease === null || (read?.aliveAtMs ?? 0) > goneAtMs) return text.deleted;
+  // The members' reports are not reactive.
+  void attachment.nowMs;
+  const end = attachment.leaseEnd(BigInt(`0x${lease}`));
+  if (end !== undefined) return text.ended[end];
   return read?.grantedTtl === 0 ? text.ended.unknown : text.deleted;
 }
 </script>
