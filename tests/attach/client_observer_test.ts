@@ -40,6 +40,9 @@ for (
     ["a renewal is stuck", { c: { leases: [leaseOf("k", "failed")], stuckLeaseCount: 1 } }, "stuck"],
     ["another lease is stuck", { c: { leases: [leaseOf("j", "failed")], stuckLeaseCount: 1 } }, "noRenewal"],
     ["a stuck renewal is not listed", { c: { stuckLeaseCount: 1 } }, "unlisted"],
+    ["a stream of renewals is refused", {
+      c: { requests: { renewals: { served: 0, failed: 1, abandoned: 0 } } },
+    }, "unlisted"],
     ["the reader has missed a line", { b: { followsGap: true } }, "unreported"],
     ["a member was frozen", { b: null }, "unreported"],
   ]
@@ -52,7 +55,10 @@ for (
     pass(3_000, { c: null, b: null });
     pass(100);
 
-    assert.deepEqual(seen.facts.map(({ how, cause }) => [how, cause.kind]), [["expired", cause]]);
+    assert.deepEqual(seen.facts.filter(({ how }) => how).map(({ how, cause }) => [how, cause.kind]), [[
+      "expired",
+      cause,
+    ]]);
   });
 }
 
@@ -89,6 +95,18 @@ for (
     assert.equal(clientHarm(seen.boxes) !== null, state === "behind");
   });
 }
+
+Deno.test("a stall of the page is not taken for a silent watch", () => {
+  const { seen, pass } = observed();
+  const c = (revision) => ({ revision, watches: [watchOf("/s/", { position: revision })], watchCount: 1 });
+  pass(500, { c: c(1) });
+  pass(100, { a: changed("/s/1"), c: c(1) });
+  seen.nowMs += 3_000;
+  pass(100, { a: { revision: 2 }, c: null });
+  pass(3_000, { a: { revision: 2 }, c: c(2) });
+
+  assert.deepEqual(seen.facts, []);
+});
 
 Deno.test("hundreds of watches and leases share three rows, and the unlisted ones are counted", () => {
   const { seen, pass } = observed();

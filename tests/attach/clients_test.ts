@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { VIEWER_ACCEPTS } from "#core/etcd/api/viewer.ts";
-import { pageTest } from "../support/in_process.ts";
+import { pageTest, pageWalk } from "../support/in_process.ts";
 import { accountOf } from "../support/page_parts.ts";
 import { expect } from "../support/shown.ts";
 import { connect, untilWhole } from "./attach_steps.ts";
@@ -80,5 +80,23 @@ pageTest(
 
     assert.deepEqual([...accepted], [VIEWER_ACCEPTS]);
     assert.equal(await page.locator("[data-clients-of]").count(), 0);
+  },
+);
+
+pageWalk(
+  "a member that is down keeps its last box, and one that stops its trace does not",
+  1,
+  async ({ page, url }) => {
+    const { members, pass } = await attach(page, url),
+      watching = { watches: [watchOf("/a/")], watchCount: 1 };
+    await pass(1_000, { 2: watching, 3: watching });
+    await boxOf(page, "n2").waitFor();
+
+    members.stopped.add(3);
+    members.isTraced = false;
+    for (const number of [2, 3]) members.endTrace(number);
+
+    await expect(boxOf(page, "n2")).toHaveCount(0);
+    await expect(boxOf(page, "n3")).toContainText("last seen");
   },
 );

@@ -69,6 +69,10 @@ export class MockMembers {
     await this.#page.until("more polls", () => this.#pollCount >= count);
   }
 
+  endTrace(number: number): void {
+    this.#traces.get(number)!.close();
+  }
+
   /** Sends a report on a member's clients. */
   report(number: number, clients: object): void {
     this.beat(number, [], [], clients);

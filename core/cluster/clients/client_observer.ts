@@ -51,6 +51,12 @@ export class ClientObserver {
     if (member !== undefined) member.isClosed = true;
   }
 
+  forget(id: MemberId): void {
+    this.close(id);
+    this.#members.delete(id);
+    this.#watches.delete(id);
+  }
+
   /** Undefined while no leader has reported the lease's end. */
   leaseEnd(id: LeaseId): "expired" | "revoked" | undefined {
     const how = this.#leases.howEnded(id);
@@ -66,10 +72,7 @@ export class ClientObserver {
     ids: readonly MemberId[],
     nowMs: number,
   ): { facts: readonly ClientFact[]; boxes: ReadonlyMap<MemberId, ClientRows> } {
-    for (const id of [...this.#members.keys()].filter((id) => !ids.includes(id))) {
-      this.#members.delete(id);
-      this.#watches.delete(id);
-    }
+    for (const id of [...this.#members.keys()]) if (!ids.includes(id)) this.forget(id);
     this.#leases.look(ids, nowMs);
     const members = [...this.#members.values()], boxes = new Map<MemberId, ClientRows>();
     const [ahead] = members.toSorted((a, b) =>
@@ -102,11 +105,11 @@ function requestRows(
 ): ClientRow[] {
   // At a member that has a leader, an abandoned request is more likely a program that has ended.
   const wasLeaderless = heardAtMs - leaderlessAtMs < RECENT_MS;
-  return (["reads", "writes"] as const).flatMap((activity): ClientRow[] => {
+  return ACTIVITIES.flatMap((activity): ClientRow[] => {
     const { served, failed, abandoned } = counts[activity], row = { activity, name: null, count: 0 };
     const amount = failed + (wasLeaderless ? abandoned : 0);
     if (amount > 0) return [{ ...row, state: { kind: "failed", amount } }];
-    if (served < STEADY_COUNT_MIN) return [];
+    if (served < STEADY_COUNT_MIN || activity === "renewals") return [];
     return [{
       ...row,
       state: { kind: "rate", amount: Math.max(1, Math.round(1_000 * served / Math.max(ms, 500))) },

@@ -79,7 +79,10 @@ export class MemberClients {
     const { requests, revision } = clients;
     this.#samples.push({ atMs: nowMs, report: { requests, revision } });
     while (this.#samples[0]!.atMs < nowMs - RECENT_MS) this.#samples.shift();
-    return difference(requests, before.requests);
+    const ended = difference(requests, before.requests);
+    // A stream that is refused at its start has named no lease.
+    if (ended.renewals.failed > 0) this.unlistedStuckAtMs = nowMs;
+    return ended;
   }
 
   /** False after a snapshot, which moves the revision without changes. */

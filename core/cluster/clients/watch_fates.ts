@@ -17,6 +17,7 @@ export class WatchFates {
   readonly #tell: (fact: ClientFact) => void;
   /** By range. */
   #silent = new Map<string, { readonly state: RowState; readonly count: number }>();
+  #dueRevision = 0;
   #ended: { readonly atMs: number; readonly row: ClientRow }[] = [];
 
   constructor(member: MemberClients, tell: (fact: ClientFact) => void) {
@@ -45,8 +46,10 @@ export class WatchFates {
     this.#silent = new Map();
     this.#ended = this.#ended.filter(({ atMs }) => nowMs - atMs < RECENT_MS);
     if (member.isClosed) return;
-    // A member that keeps up has applied by now what another had applied a while ago.
-    const dueRevision = ahead.revisionAt(nowMs - SILENCE_MS);
+    // A member that keeps up has applied by now what another had applied a while ago. That is counted from the last
+    // look: after a stall of the page, one member's lines are read before another's.
+    const dueRevision = this.#dueRevision;
+    this.#dueRevision = ahead.revisionAt(nowMs - SILENCE_MS);
     const isKnown = ahead.changesFrom <= revision;
     const groups = [
       ...watches.filter(({ isSlow }) => !isSlow).map((range) => ({ range, count: range.count })),

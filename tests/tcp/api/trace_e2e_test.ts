@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { EventEmitter } from "node:events";
 import type http from "node:http";
+import { VIEWER_ACCEPTS } from "#core/etcd/api/viewer.ts";
 import type { TraceLine } from "#core/member/view/trace_line.ts";
 import { StateMachine } from "#core/member/replication/state_machine.ts";
 import { TRACE_PATH, TraceStream } from "#workers/deno/api/trace_stream.ts";
@@ -104,6 +105,8 @@ Deno.test("the trace of three members shows heartbeats, a put in the log, and th
           ) || null,
       );
 
+      const own = { method: "POST", body: '{"key":"eA=="}', headers: { accept: VIEWER_ACCEPTS } };
+      await (await fetch(`http://${cluster.endpoint(0)}/v3/kv/range`, own)).text();
       const put = await fetch(`http://${cluster.endpoint(0)}/v3/kv/put`, {
         method: "POST",
         body: JSON.stringify({ key: btoa("x"), value: btoa("7") }),
@@ -116,6 +119,9 @@ Deno.test("the trace of three members shows heartbeats, a put in the log, and th
             beats.at(-1)?.glance.log.some(({ label, safety }) => label === "x=7" && safety === "applied")
           ) || null,
       );
+
+      const { reads, writes } = watches[0]!.beats.at(-1)!.clients.requests;
+      assert.deepEqual([reads.served, writes.served], [0, 1], "the page's own read is no client's");
 
       await cluster.processes[leaderAt]!.kill();
       const survivors = watches.filter((_, at) => at !== leaderAt);

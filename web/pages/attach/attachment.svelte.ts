@@ -606,7 +606,7 @@ export class Attachment {
       this.nowMs = Date.now();
       this.#followRunner();
       this.#followWrites();
-      const facts = this.clients.look(this.nodes, (node) => Boolean(this.of(node)?.trace));
+      const facts = this.clients.look(this.nodes, (node) => this.of(node));
       for (const fact of facts) this.#note({ kind: "clients", fact });
       this.#agree();
       this.#alignReports();

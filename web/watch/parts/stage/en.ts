@@ -104,8 +104,8 @@ export const stageEn = {
       more: (count: number) => `and ${count} more`,
       others: (count: number) => `${count} more`,
       activity(activity: Activity, name: string | null, count: number): string {
+        if (count === 0) return activity === "watches" ? "new watches" : activity;
         if (activity === "renewals") return `renews ${name ?? (count === 1 ? "1 lease" : `${count} leases`)}`;
-        if (activity !== "watches") return activity;
         if (count === 1) return name === null ? "1 watch" : `watches ${name}`;
         return name === null ? `${count} watches` : `${count}× watches ${name}`;
       },

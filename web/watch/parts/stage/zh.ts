@@ -94,8 +94,10 @@ export const stageZh: typeof stageEn = {
       more: (count) => `还有 ${count} 项`,
       others: (count) => `另外 ${count} 项`,
       activity(activity, name, count) {
+        if (count === 0) {
+          return { renewals: "续期", watches: "新的监听", reads: "读取", writes: "写入" }[activity];
+        }
         if (activity === "renewals") return `续期 ${name ?? `${count} 个租约`}`;
-        if (activity !== "watches") return activity === "reads" ? "读取" : "写入";
         return name === null ? `${count} 个监听` : `${count > 1 ? `${count}× ` : ""}监听 ${name}`;
       },
       states: {

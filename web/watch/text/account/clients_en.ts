@@ -87,7 +87,7 @@ function leasesEnded(fact: Counted & LeasesEnded, n: Names): Rich {
   if (how === "revoked") return [`${leases(fact)} ${isOne ? "was" : "were"} revoked${keys}`];
   if (how === "unknown") return [`${leases(fact)} ended${keys}`];
   const because = cause?.kind === "noRenewal"
-    ? " No renewal arrived."
+    ? " No renewal arrived in time."
     : cause?.kind !== "stuck"
     ? ""
     : ` ${isOne ? "Its" : "Their"} renewals went to ${n.one(cause.member)}, which ${
@@ -159,6 +159,6 @@ function expiryWhy(cause: ExpiryCause, n: Names): string {
         lastAt === null ? "" : ` The last known renewal went through ${n.one(lastAt)}.`
       } To notice a frozen member, a client must ${PINGS}. ${REGISTER_AGAIN}`,
     unlisted: () =>
-      `The members have not named every stuck renewal, so the page gives no cause. ${REGISTER_AGAIN}`,
+      `Renewals were stuck or refused, but the members have not said for which leases, so the page gives no cause. ${REGISTER_AGAIN}`,
   }, cause);
 }

@@ -67,7 +67,7 @@ function leasesEnded(fact: Counted & LeasesEnded, n: Names): Rich {
   const keys = keyCount === 0 ? "。" : `，${keyCount} 个键随之被删除。`;
   if (how !== "expired") return [`${leases(fact)}${how === "revoked" ? "被撤销了" : "结束了"}${keys}`];
   const because = cause?.kind === "noRenewal"
-    ? "没有收到续期。"
+    ? "没有及时收到续期。"
     : cause?.kind !== "stuck"
     ? ""
     : `续期发给了 ${n.one(cause.member)}，而它${cause.wasLeaderless ? "没有领导者" : "没能确认"}。`;
@@ -130,6 +130,6 @@ function expiryWhy(cause: ExpiryCause, n: Names): string {
       `页面没有 ${n.all(members)} 在这段时间的完整报告，所以不给出原因。${
         lastAt === null ? "" : `已知的最后一次续期经过 ${n.one(lastAt)}。`
       }要发现冻结的成员，客户端必须${PINGS}。${REGISTER_AGAIN}`,
-    unlisted: () => `成员没有列出所有卡住的续期，所以页面不给出原因。${REGISTER_AGAIN}`,
+    unlisted: () => `有续期卡住或被拒绝，但成员没有报告是哪些租约，所以页面不给出原因。${REGISTER_AGAIN}`,
   }, cause);
 }
