@@ -2,7 +2,7 @@
 // what the surrounding text assumes, such as a running cluster or a student's files. A new block runs by
 // default. Each script starts in an empty folder, and the clone is at `../clone`.
 
-import { readdirSync } from "node:fs";
+import { globSync } from "node:fs";
 import { pathOf } from "#workers/command/project.js";
 
 interface Context {
@@ -183,7 +183,8 @@ export function manualExamples() {
   const pages = [
     "README.md",
     "README.zh.md",
-    ...readdirSync(pathOf("docs"), { recursive: true }).map((name) => `docs/${name}`),
+    // Not docs/examples, where an example installs its packages.
+    ...globSync(["docs/*.md", "docs/extras/*.md"], { cwd: pathOf("") }),
   ];
   // Translations have the same commands, so a block belongs to the first page that has it.
   const pageByBlock = new Map<string, string>();

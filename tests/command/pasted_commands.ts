@@ -47,7 +47,8 @@ function documented() {
     .filter((folder) => existsSync(pathOf(folder)))
     .flatMap((folder) =>
       readdirSync(pathOf(folder), { recursive: folder !== "." }).map((name) => `${folder}/${name}`)
-    );
+    )
+    .filter((path) => !path.includes("node_modules"));
   return paths.filter((path) => /\.md$|rendered\//.test(path)).flatMap((where) =>
     [...Deno.readTextFileSync(pathOf(where)).matchAll(/^ *```(\w*)\n([^]*?)^ *```/gm)]
       .filter(([, language, block]) => language ? /^(ba|z)?sh$/.test(language) : PROGRAM.test(block!))

@@ -112,7 +112,7 @@ Deno.test("an odd spelling gives the same hundred crashes, or a mistake", () => 
 });
 
 pageWalk("every address with parameters in the manual and the lessons works", 1, async ({ page, url }) => {
-  const texts = globSync(["*.md", "docs/**/*.md", "lessons/**/*.md"], { cwd: ROOT })
+  const texts = globSync(["*.md", "docs/*.md", "docs/extras/*.md", "lessons/**/*.md"], { cwd: ROOT })
     .map((path) => readFileSync(`${ROOT}/${path}`, "utf8"));
   const addresses = new Set(
     texts.flatMap((text) => text.match(/(?<=^|[`(])#\/[\w/-]*\?[^`)\n…]+(?=[`)]|$)/gm) ?? []),
