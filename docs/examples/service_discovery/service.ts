@@ -42,6 +42,8 @@ async function renew(
   const response = once(stream as unknown as EventEmitter, "data", {
     signal: AbortSignal.timeout(TIMEOUT_MS),
   });
-  const [{ TTL }] = await response.catch((error) => Promise.reject(error.cause ?? error));
+  const [{ TTL }] = await response.catch((error) => {
+    throw error.name === "AbortError" ? new Error("no response to a renewal") : error;
+  });
   return Number(TTL) > 0;
 }

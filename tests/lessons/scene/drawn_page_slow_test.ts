@@ -29,7 +29,8 @@ pageTest("every step draws the requests, entries and values of its run", {
       try {
         checkLogs(drawn, step, runner.cluster);
         checkStores(drawn, step, runner.cluster);
-        if (step.shows.clients) checkClients(drawn, runner.cluster, { ...step, earlierCount });
+        if (step.shows.hasPrograms) checkPrograms(drawn, runner.cluster);
+        else if (step.shows.clients) checkClients(drawn, runner.cluster, { ...step, earlierCount });
         assert.equal(drawn.isKeyInTheWay, false, "the key stands between the drawing and a pointer");
         if (!step.showsTimes) assert.doesNotMatch(drawn.results, /(?:in|OK,) [\d.]+ ms/);
       } catch (cause) {
@@ -141,6 +142,29 @@ function checkClients(
   }
   const newest = operations.slice(earlierCount).at(-1);
   assert.ok(!newest || clients.some((client) => shows(client, newest)), "the newest request");
+}
+
+/** A gateway lists the keys of its member's store, and a service shows the response to a request at its member. */
+function checkPrograms({ clients }, { sim, journal: { history: { operations }, abandonedLeases } }): void {
+  assert.equal(clients.length, 2);
+  for (const [name, request, response] of clients) {
+    const id = idOf(sim, name);
+    const listed = /lists (.+)/.exec(response)?.[1];
+    if (listed !== undefined) {
+      const { kvs } = sim.member(id).member.read(rangeRequest({ key: utf8("/"), rangeEnd: utf8("0") }));
+      assert.equal(listed, kvs.map(({ key }) => short(fromUtf8(key))).join(", ") || "nothing");
+      assert.equal(response.startsWith("silent"), sim.view(id).revision < sim.view(sim.leader()).revision);
+    } else if (response === "✕ no leader") assert.equal(sim.view(id).leader, null);
+    else if (response === "✕ crashed") assert.equal(abandonedLeases.size, 1);
+    else {
+      const kind = request.startsWith("renews") ? "leaseKeepAlive" : "put";
+      const latest = operations.findLast((one) => one.member === id && one.request.kind === kind).response;
+      assert.equal(
+        response,
+        latest === null ? "waiting…" : latest.result.ttl === 0 ? "✕ lease expired" : "✓ OK",
+      );
+    }
+  }
 }
 
 function isRequest(drawn: string, request): boolean {
