@@ -116,8 +116,8 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
       "Just as long",
       "4 copies",
       "One write takes 3 ms 3 ms 3 ms",
-      "(10 Mbit/s) ✓ keeps up ✕ falls behind ✕ falls behind",
-      "(1 Gbit/s) ✓ keeps up ✓ keeps up ✓ keeps up",
+      "10 Mbit/s link ✓ keeps up ✕ falls behind ✕ falls behind",
+      "1 Gbit/s link ✓ keeps up ✓ keeps up ✓ keeps up",
     ],
   },
   "two-sites": {
