@@ -146,6 +146,7 @@ input {
   outline: none;
 }
 .list {
+  grid-row: 3;
   overflow: auto;
   padding: var(--s-4) var(--s-6) var(--s-8);
 }
@@ -177,6 +178,7 @@ small {
   padding: var(--s-12) var(--s-16);
 }
 .foot {
+  grid-row: 4;
   padding: var(--s-6) var(--s-16);
   border-top: 1px solid var(--line);
   color: var(--ink-2);
