@@ -65,6 +65,7 @@ const CONTEXTS: readonly Context[] = [
   },
   { has: "member --join localhost:2379", after: START_OVER },
   { has: "deno run docs/examples", skip: "tests/smoke/examples_smoke_test.ts runs it" },
+  { has: "cluster start --open", skip: "opens a browser; other blocks run it without that flag" },
   { has: "cluster start", separately: true, after: "etcdctl put hello world" },
   { has: "--host 192.168.1.5", before: ["ip address add 192.168.1.5 dev lo"] },
   { has: "cluster run isolate leader", before: MEMBERS },
