@@ -96,6 +96,27 @@ for (
   });
 }
 
+Deno.test("a frozen member's watch may be behind, until its range is watched at another member", () => {
+  const { seen, pass } = observed();
+  const watching = (revision) => ({
+    revision,
+    watches: [watchOf("/s/", { position: revision })],
+    watchCount: 1,
+  });
+  pass(3_000, { c: watching(1) });
+  pass(100, { a: changed("/s/1"), b: { revision: 2 }, c: null });
+  pass(4_000, { a: { revision: 2 }, b: { revision: 2 }, c: null });
+  assert.equal(seen.boxes.get("c").rows[0].state.kind, "mayBeBehind");
+  assert.equal(clientHarm(seen.boxes), null);
+
+  pass(1_000, { a: { revision: 2 }, b: watching(2), c: null });
+  assert.deepEqual([...seen.boxes.keys()], ["b"]);
+  pass(300, { a: { revision: 2 }, b: watching(2), c: watching(1) });
+  pass(3_000, { a: { revision: 2 }, b: watching(2), c: { revision: 2 } });
+
+  assert.deepEqual(seen.facts.map(({ evidence }) => evidence), ["unresponsive"]);
+});
+
 Deno.test("a stall of the page is not taken for a silent watch", () => {
   const { seen, pass } = observed();
   const c = (revision) => ({ revision, watches: [watchOf("/s/", { position: revision })], watchCount: 1 });

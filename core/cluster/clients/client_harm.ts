@@ -26,8 +26,7 @@ export function clientHarm(boxes: ReadonlyMap<MemberId, ClientRows>): ClientHarm
   };
 }
 
-/** An old box's own reports are over. Its other states come from the members that still respond. */
+/** In an old box, only an expiry is certain: the leader has reported it. */
 function isHarmed({ state: { kind } }: ClientRow, isOld: boolean): boolean {
-  return ["expired", "behind", "atLeastBehind"].includes(kind) ||
-    (!isOld && ["failed", "gone"].includes(kind));
+  return kind === "expired" || (!isOld && ["behind", "atLeastBehind", "failed", "gone"].includes(kind));
 }

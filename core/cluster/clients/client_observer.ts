@@ -75,12 +75,12 @@ export class ClientObserver {
     for (const id of [...this.#members.keys()]) if (!ids.includes(id)) this.forget(id);
     this.#leases.look(ids, nowMs);
     const members = [...this.#members.values()], boxes = new Map<MemberId, ClientRows>();
-    const [ahead] = members.toSorted((a, b) =>
+    const byRevision = members.toSorted((a, b) =>
       b.report.revision - a.report.revision || a.changesFrom - b.changesFrom
     );
     for (const member of members) {
       const watches = this.#watches.get(member.id)!, isOld = !member.responds(nowMs);
-      watches.look(ahead!, nowMs);
+      watches.look(byRevision, nowMs);
       const rows = worstFirst([...this.#leases.rowsOf(member), ...watches.rows, ...requestRows(member)]);
       if (rows.length > 0) boxes.set(member.id, { rows, isOld });
     }

@@ -1,6 +1,7 @@
 // What one member has reported about its clients lately. Times are by the reader's clock.
 
 import type { MemberId, Revision } from "../../base/ids.ts";
+import type { KeySpan } from "../../member/kv/key_text.ts";
 import type { LeaseId } from "../../member/kv/requests.ts";
 import {
   ACTIVITIES,
@@ -32,6 +33,7 @@ export const SILENCE_MS = 2_000;
 export const RECENT_MS = 5_000;
 const CHANGE_COUNT_MAX = 2_000;
 const LEASE_COUNT_MAX = 500;
+const OPENED_COUNT_MAX = 100;
 
 export class MemberClients {
   readonly id: MemberId;
@@ -49,6 +51,8 @@ export class MemberClients {
   /** These have every change after `changesFrom`. */
   changes: (ChangedKey & { readonly atMs: number })[] = [];
   changesFrom: Revision = 0;
+  /** The newest watches that it has gained. */
+  openedWatches: (KeySpan & { readonly count: number; readonly atMs: number })[] = [];
   #sentAtMs = 0;
   #samples: { readonly atMs: number; readonly report: Pick<ClientReport, "requests" | "revision"> }[] = [];
 
@@ -68,6 +72,7 @@ export class MemberClients {
       this.changesFrom = clients.revision;
     }
     this.#sentAtMs = sentAtMs;
+    this.#findOpenedWatches(clients, nowMs);
     this.report = clients;
     this.heardAtMs = nowMs;
     this.isClosed = false;
@@ -89,6 +94,15 @@ export class MemberClients {
   #explains({ revision, changes }: ClientReport): boolean {
     return revision === this.report.revision ||
       changes.some(({ first }) => first === this.report.revision + 1);
+  }
+
+  #findOpenedWatches({ watches }: ClientReport, atMs: number): void {
+    for (const { from, end, count } of watches) {
+      const before = this.report.watches.filter((one) => one.from === from && one.end === end);
+      const gained = before.reduce((left, one) => left - one.count, count);
+      if (gained > 0) this.openedWatches.push({ from, end, count: gained, atMs });
+    }
+    this.openedWatches.splice(0, this.openedWatches.length - OPENED_COUNT_MAX);
   }
 
   #takeLeases({ leases, stuckLeaseCount }: ClientReport, nowMs: number): void {
