@@ -24,7 +24,8 @@ Deno.test("a long recording stays bounded, and keeps its start and the frames of
 });
 
 Deno.test("the cuts that isolate a member reach the cluster in one request", async () => {
-  const frame = attachedFrame({ nodes: [], leader: null, nowMs: 0 }, attachEn), sent = [];
+  const frame = attachedFrame({ nodes: [], leader: null, nowMs: 0, clients: { boxes: new Map() } }, attachEn),
+    sent = [];
   const act = (commands) => Promise.resolve(void sent.push(commands));
   const cluster = new AttachedCluster({ en: frame, zh: frame }, { act, language: () => "en" });
   const [abandoned, ...cuts] = ["b", "c", "d"].map((b) => ({ kind: "cutBoth", a: "a", b }));
@@ -134,6 +135,7 @@ Deno.test("the frame of an attached cluster holds what is reported, and claims n
         leader,
         nowMs: 0,
         events: [],
+        clients: { boxes: new Map() },
         ballots: [],
         keptEntries: new KeptEntries(),
         reports,

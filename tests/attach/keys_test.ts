@@ -30,7 +30,7 @@ pageTest(
   "saving keeps a key's lease, and never brings back a dead service",
   "blank",
   async ({ page, url }) => {
-    const store = await openKeys(page, url);
+    const store = await openKeys(page, url, Object.assign(new MockMembers(page), { dataId: null }));
     await choose(page, API1);
     await expect(valueField(page)).toHaveValue('{\n  "weight": 1\n}');
 
@@ -55,6 +55,7 @@ pageTest(
     await row(page, API1).getByText('{"weight":3}').waitFor();
     store.revoke(2);
     await row(page, API1).getByText("lease is gone").waitFor();
+    await accountOf(page).getByText(`The lease of ${API1} ended, and its key was deleted.`).waitFor();
     await pressInEditor(page, "Save");
     await said(page, "The key is gone.");
     assert.equal(store.get(API1), null);
@@ -81,6 +82,7 @@ pageTest("no write replaces a value that was not seen, and the typed text stays"
   await expect(page.getByLabel("Present value")).toHaveValue("theirs again");
   await page.getByRole("button", { name: "Log", exact: true }).click();
   await showKeys(page);
+  for (const key of [API1, "limit"]) await choose(page, key);
   await expect(valueField(page)).toHaveValue("mine");
   await note("refused", keyEditor(page));
 

@@ -36,6 +36,7 @@ import {
   standingOf,
 } from "./connection/attached_nodes.ts";
 import { type EventEntry, nodeNameOf, type ObservedEvent, type TimedCuts } from "./events/observed_events.ts";
+import { endedLeases } from "./events/ended_leases.ts";
 import { FollowedWrite, type TracedLog, type WriteVerdict } from "./events/followed_write.ts";
 import { captionOf, type KeyRequest, requestEvent, verdictEvent } from "./events/request_events.ts";
 import {
@@ -186,6 +187,10 @@ export class Attachment {
     void this.#findKnownMembers(signal);
     void this.#tick(signal);
     void this.adviser.follow((endpoint, path) => this.#askAt(endpoint, path), signal);
+    this.keys.onDeleted = async (rows, gateway) => {
+      const fact = this.own.some(({ release }) => release?.trace) ? null : await endedLeases(rows, gateway);
+      if (fact !== null && !signal.aborted) this.#note({ kind: "clients", fact });
+    };
     this.keys.follow(() => this.source?.gateway ?? null, signal);
   }
 

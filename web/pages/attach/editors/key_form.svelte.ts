@@ -59,6 +59,11 @@ export class KeyForm {
     return BYTE.exec(this.notation.kind === "bytes" ? `${this.key} ${this.text}` : this.key)?.[0] ?? null;
   }
 
+  /** Whether the reader has typed something that is not saved. */
+  get isEdited(): boolean {
+    return this.text !== this.#seenText;
+  }
+
   /** Replaces the text with this version's. */
   show(row: KeyRow): void {
     const { text, notation } = textOfValue(bytesOf(row.value));
@@ -73,7 +78,7 @@ export class KeyForm {
   follow(rows: readonly KeyRow[]): void {
     const { seen, outcome } = this;
     const row = rows.find(({ key }) => key === seen?.key);
-    const isIdle = this.text === this.#seenText && outcome?.kind !== "waiting" &&
+    const isIdle = !this.isEdited && outcome?.kind !== "waiting" &&
       outcome?.kind !== "conflict";
     if (isIdle && row !== undefined && row.modRevision > seen!.modRevision) this.show(row);
   }
@@ -87,7 +92,7 @@ export class KeyForm {
       this.outcome = { kind: "missing" };
       return;
     }
-    if (this.text === this.#seenText) this.show(present);
+    if (!this.isEdited) this.show(present);
     this.outcome = present.modRevision === this.seen?.modRevision
       ? { kind: "got", revision: present.modRevision }
       : { kind: "conflict", verb: "put", present };

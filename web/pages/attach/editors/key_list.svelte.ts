@@ -63,6 +63,8 @@ export class KeyList {
   gone: readonly GoneKey[] = $state.raw([]);
   /** By key, since the page attached. */
   history: ReadonlyMap<string, KeyHistory> = $state.raw(new Map());
+  /** Called with the keys that have just left the page, and the member that has said so. */
+  onDeleted: (rows: readonly KeyRow[], gateway: Gateway) => void = () => {};
   #gatewayOf: () => Gateway | null = () => null;
   #restart = new AbortController();
   #isStale = false;
@@ -129,14 +131,14 @@ export class KeyList {
     }
     this.error = null;
     this.hasValues = hasValues;
-    this.#noteGone(page);
+    this.#noteGone(page, gateway);
     this.page = page;
     this.#pagePrefix = this.prefix;
     return true;
   }
 
   /** Compares the pages, because a watch misses what happens while it reconnects. */
-  #noteGone({ header, rows, count }: KeyPage): void {
+  #noteGone({ header, rows, count }: KeyPage, gateway: Gateway): void {
     // A member that is behind lacks keys that were never deleted.
     const isLater = this.#pagePrefix === this.prefix &&
       header.revision >= (this.page?.header.revision ?? Infinity);
@@ -150,6 +152,7 @@ export class KeyList {
     const earlier = isLater ? this.gone.filter(({ row }) => !keys.has(row.key)) : [];
     this.gone = [...earlier, ...deleted].slice(-KEY_COUNT_MAX);
     if (deleted.length === 0) return;
+    this.onDeleted(deleted.map(({ row }) => row), gateway);
     setTimeout(() => this.gone = this.gone.filter((one) => !deleted.includes(one)), GONE_MS);
   }
 

@@ -6,6 +6,7 @@ import { getSession } from "#web/watch/state/session.ts";
 import { getAttachment } from "../attachment.svelte.ts";
 import type { KeyRow } from "../connection/responses.ts";
 import { shownKey } from "../editors/key_bytes.ts";
+import type { KeyForm } from "../editors/key_form.svelte.ts";
 import { LeaseList } from "../editors/lease_list.svelte.ts";
 import { getWords } from "../words.svelte.ts";
 import KeyEditor from "./KeyEditor.svelte";
@@ -28,6 +29,8 @@ const { keys } = attachment;
 const { keyForm: form, source, sourceName: name } = $derived(attachment);
 const leases = new LeaseList();
 const showsKeys = $derived(panels.phoneTab === "keys");
+/** Editors with unsaved text that have made way for another, by their keys. Null stands for a new key. */
+const drafts = new Map<string | null, KeyForm>();
 let editor: KeyEditor | undefined = $state();
 let element: HTMLElement;
 let opener: Element | null = null;
@@ -63,8 +66,13 @@ async function showKeys(): Promise<void> {
 
 async function open(row: KeyRow | null): Promise<void> {
   opener = document.activeElement;
-  // A second press on the same row must not discard the typed text.
-  if (row === null || row.key !== form?.seen?.key) {
+  const key = row?.key ?? null;
+  const formKey = form?.seen?.key ?? null;
+  if (form?.isEdited && formKey !== key) drafts.set(formKey, form);
+  const draft = drafts.get(key);
+  drafts.delete(key);
+  if (draft !== undefined) attachment.keyForm = draft;
+  else if (row === null || key !== formKey) {
     const opened = attachment.newKeyForm();
     if (row !== null && keys.hasValues) opened.show(row);
     else if (row !== null) {
