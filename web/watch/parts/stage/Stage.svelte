@@ -81,9 +81,10 @@ const memberClients = $derived(
 );
 /** The ring makes room for the first box of clients. It keeps that room, or it would jump with every client. */
 let hasHadClients = false;
-const roomBelow = $derived(
-  (hasHadClients ||= memberClients.size > 0) ? roomForClients(box, members.length) : 0,
-);
+const roomBelow = $derived.by(() => {
+  hasHadClients ||= memberClients.size > 0;
+  return hasHadClients ? roomForClients(box, members.length) : 0;
+});
 const layout = $derived.by(
   withStableIdentity(
     (): RingLayout =>
