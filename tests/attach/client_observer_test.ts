@@ -8,7 +8,7 @@ import { leaseOf, reportOf, watchOf } from "./client_reports.ts";
 
 const IDS = ["a", "b", "c"];
 
-/** a leads. A member whose report is null sends no line. */
+/** a leads. A null report stands for a missing line. */
 function observed() {
   const observer = new ClientObserver(), seen = { facts: [], boxes: new Map(), nowMs: 1 };
   const pass = (ms, reports = {}) => {

@@ -1,4 +1,4 @@
-// The boxes of clients in the live view, their lines and the headline, with members whose reports a test writes.
+// The boxes of clients in the live view, their lines and the headline, on mock members with scripted reports.
 
 import assert from "node:assert/strict";
 import { VIEWER_ACCEPTS } from "#core/etcd/api/viewer.ts";

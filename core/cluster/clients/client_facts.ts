@@ -10,7 +10,7 @@ export type ClientFact =
   & { readonly count: number; readonly names: readonly string[] }
   & (
     | LeasesEnded
-    /** A key whose lease had expired was written again, with a new lease. */
+    /** After its lease had expired, a key was written again with a new one. */
     | { readonly kind: "registered" }
     /** `isPartial`: the members have not listed all their leases. */
     | { readonly kind: "moved"; readonly from: MemberId; readonly to: MemberId; readonly isPartial: boolean }

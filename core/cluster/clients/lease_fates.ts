@@ -1,4 +1,4 @@
-// What becomes of leases: which have ended and why, whose renewals have moved, and whose keys have come back.
+// Follows leases: their ends and the causes, renewals that move, and keys that are registered again.
 
 import type { LogIndex, MemberId, Revision } from "../../base/ids.ts";
 import type { KeyText } from "../../member/kv/key_text.ts";

@@ -22,7 +22,7 @@ const READ_EVERY_MS = 250;
 const RETRY_MS_MIN = 200;
 /** After a slow read, of many keys or large values, the next one waits this many times as long. */
 const READ_PAUSE_FACTOR = 4;
-/** More than the page shows of a value that a key no longer has. */
+/** More than the page shows of a key's earlier value. */
 const PAST_VALUE_BYTES_MAX = 402;
 /** How long a key that is gone keeps its row. */
 const GONE_MS = 6_000;

@@ -32,7 +32,7 @@ export interface LeaseRead extends LeaseLeft {
 
 export interface ShownLeases {
   readonly ofKeys: readonly HexId[];
-  /** The lease of the key in the editor, whose keys are counted. */
+  /** The lease of the key in the editor. Its keys are counted. */
   readonly selected: HexId | null;
 }
 

@@ -80,10 +80,9 @@ export function clientLine(fact: ClientFact, n: Names): Rich {
 
 function leasesEnded(fact: Counted & LeasesEnded, n: Names): Rich {
   const { how, count, keyCount, cause } = fact, isOne = count === 1;
-  const its = isOne ? "its" : "their";
-  const keys = keyCount === 0
-    ? "."
-    : `, and ${keyCount === 1 ? `${isOne ? its : "one"} key was` : `${its} ${keyCount} keys were`} deleted.`;
+  const oneKey = isOne ? "its key was" : "one key was";
+  const manyKeys = `${isOne ? "its" : "their"} ${keyCount} keys were`;
+  const keys = keyCount === 0 ? "." : `, and ${keyCount === 1 ? oneKey : manyKeys} deleted.`;
   if (how === "revoked") return [`${leases(fact)} ${isOne ? "was" : "were"} revoked${keys}`];
   if (how === "unknown") return [`${leases(fact)} ended${keys}`];
   const because = cause?.kind === "noRenewal"
@@ -109,7 +108,7 @@ export function clientWhy(fact: ClientFact, n: Names): string {
         }. ${expiryWhy(cause!, n)}`,
     registered: () => "After its lease had expired, a client wrote the key again, with a new lease.",
     moved: ({ from, to }) =>
-      `${n.one(from)} could no longer confirm renewals, and the client sent them to ${
+      `${n.one(from)} could not confirm renewals, and the client sent them to ${
         n.one(to)
       } before the lease expired.`,
     silent: ({ member, ahead, revisionCount, evidence }) =>
