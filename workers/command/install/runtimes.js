@@ -3,7 +3,7 @@
 // parse.
 
 /** The version that package.json depends on. */
-export const DENO_VERSION = "2.9.10";
+export const DENO_VERSION = "2.9.11";
 export const MAJOR_MIN = 2;
 export const MINOR_MIN = 9;
 
