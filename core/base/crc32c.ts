@@ -2,6 +2,8 @@
 // bytes at a time with eight tables, because every commit waits for the WAL's checksums. Signed words stay
 // small integers in JavaScript engines, which makes it three times as fast as unsigned ones.
 
+import { viewOf } from "./bytes.ts";
+
 const POLYNOMIAL = 0x82f63b78;
 const [T0, T1, T2, T3, T4, T5, T6, T7] = makeTables();
 
@@ -48,20 +50,26 @@ const WORDS_BYTES_MIN = 192;
  * Checksums the bytes from `start` to `end`. It avoids a subarray, which costs more than a short checksum.
  */
 export function crc32cOfPart(bytes: Uint8Array, start: number, end: number, previous = 0): number {
+  if (end - start >= WORDS_BYTES_MIN) return crc32cOfView(viewOf(bytes), start, end, previous);
   let crc = ~previous;
   let at = start;
-  if (end - start >= WORDS_BYTES_MIN) {
-    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-    for (let size; (size = Math.min(BLOCK_BYTES, end - at) & ~7) > 0; at += size) {
-      crc = checksumBlock(view, at, at + size, crc);
-    }
-  }
   for (; at + 8 <= end; at += 8) {
     crc ^= bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24);
     crc = T7[crc & 0xff]! ^ T6[(crc >>> 8) & 0xff]! ^ T5[(crc >>> 16) & 0xff]! ^ T4[crc >>> 24]! ^
       T3[bytes[at + 4]!]! ^ T2[bytes[at + 5]!]! ^ T1[bytes[at + 6]!]! ^ T0[bytes[at + 7]!]!;
   }
   for (; at < end; at++) crc = (crc >>> 8) ^ T0[(crc ^ bytes[at]!) & 0xff]!;
+  return ~crc >>> 0;
+}
+
+/** The same, for a caller that checksums many parts of one buffer. */
+export function crc32cOfView(view: DataView, start: number, end: number, previous: number): number {
+  let crc = ~previous;
+  let at = start;
+  for (let size; (size = Math.min(BLOCK_BYTES, end - at) & ~7) > 0; at += size) {
+    crc = checksumBlock(view, at, at + size, crc);
+  }
+  for (; at < end; at++) crc = (crc >>> 8) ^ T0[(crc ^ view.getUint8(at)) & 0xff]!;
   return ~crc >>> 0;
 }
 

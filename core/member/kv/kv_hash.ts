@@ -1,14 +1,14 @@
 // The hash by which members compare their data (etcd's HashKV, mvcc/kvstore.go: HashByRev). It is computed
 // over the same bytes as etcd's, so it equals that of a real etcd with this history.
 
-import { crc32c, crc32cOfPart } from "../../base/crc32c.ts";
+import { viewOf } from "../../base/bytes.ts";
+import { crc32c, crc32cOfPart, crc32cOfView } from "../../base/crc32c.ts";
 import { ETCD_ERRORS, type EtcdError } from "../../base/etcd_error.ts";
 import type { Revision } from "../../base/ids.ts";
 import { Pace, type Steps } from "../../base/steps.ts";
 import { AFTER_ALL_KEYS } from "./key_text.ts";
-import type { KvRecord } from "./record.ts";
 import type { ChangeNumber } from "./record_page.ts";
-import { NEVER_COMPACTED, REVISION_BYTES, writeRevision } from "./revision.ts";
+import { NEVER_COMPACTED, REVISION_BYTES, type RevisionPlace, writeRevision } from "./revision.ts";
 import type { RevisionLog } from "./revision_log.ts";
 import type { KvTables } from "./tables.ts";
 
@@ -62,16 +62,8 @@ function* hashAll(log: RevisionLog, hashRevision: Revision): Steps<number> {
   const known = hashed.get(log) ?? HASHED_NOTHING;
   const isBehind = known.upTo <= hashRevision;
   const from = isBehind ? known : HASHED_NOTHING;
-  let { hash } = from;
-  let stepBytes = 0;
-  for (const [, record] of log.records(log.endOf(from.upTo))) {
-    if (record.modRevision > hashRevision) break;
-    hash = hashOn(hash, record);
-    stepBytes += RECORD_COST_BYTES + record.sizeBytes();
-    if (stepBytes < STEP_BYTES) continue;
-    yield;
-    stepBytes = 0;
-  }
+  const changes = { from: log.endOf(from.upTo), end: log.endOf(hashRevision) };
+  const hash = yield* hashChanges(log, changes, from.hash, () => true);
   if (isBehind) hashed.set(log, { upTo: hashRevision, hash });
   return hash;
 }
@@ -91,26 +83,41 @@ function* hashKept({ index, log, compactRevision }: KvTables, hashRevision: Revi
     superseded.add(number);
     if (pace.spend(1)) yield* pace.rest();
   }
-  let hash = HASH_OF_NOTHING, stepBytes = 0;
-  for (const [number, record] of log.records()) {
-    if (number >= end) break;
-    stepBytes += RECORD_COST_BYTES + record.sizeBytes();
-    if (stepBytes >= STEP_BYTES) {
-      yield;
-      stepBytes = 0;
-    }
+  return yield* hashChanges(log, { from: 0, end }, HASH_OF_NOTHING, ({ main, isDeletion }, number) => {
     // Not every release keeps these deletions, and all have the same hash.
-    if (record.isDeletion && record.modRevision === compactRevision) continue;
-    const isOld = record.modRevision <= compactRevision && hasKeys;
-    if (isOld && (record.isDeletion || superseded.has(number))) continue;
-    hash = hashOn(hash, record);
-  }
-  return hash;
+    if (isDeletion && main === compactRevision) return false;
+    const isOld = main <= compactRevision && hasKeys;
+    return !(isOld && (isDeletion || superseded.has(number)));
+  });
 }
+
+type Filter = (place: RevisionPlace, number: ChangeNumber) => boolean;
 
 const revision = new Uint8Array(REVISION_BYTES + 1);
 
-function hashOn(hash: number, { modRevision, sub, isDeletion, bytes, start, end }: KvRecord): number {
-  const revisionEnd = writeRevision(revision, { main: modRevision, sub, isDeletion });
-  return crc32cOfPart(bytes, start, end, crc32cOfPart(revision, 0, revisionEnd, hash));
+/** Continues `hash` with the changes that `isHashed` accepts. Their bytes are hashed where they are. */
+function* hashChanges(
+  log: RevisionLog,
+  { from, end }: { readonly from: ChangeNumber; readonly end: ChangeNumber },
+  hash: number,
+  isHashed: Filter,
+): Steps<number> {
+  let stepBytes = 0;
+  for (const { page, firstSlot, endSlot } of log.slotsBetween(from, end)) {
+    let view = viewOf(page.bytes);
+    for (let slot = firstSlot; slot < endSlot; slot++) {
+      const place = page.placeAt(slot), start = page.startAt(slot), sizeBytes = page.sizeAt(slot);
+      if (isHashed(place, page.numberAt(slot))) {
+        hash = crc32cOfPart(revision, 0, writeRevision(revision, place), hash);
+        hash = crc32cOfView(view, start, start + sizeBytes, hash);
+      }
+      stepBytes += RECORD_COST_BYTES + sizeBytes;
+      if (stepBytes < STEP_BYTES) continue;
+      yield;
+      stepBytes = 0;
+      // A page that is shared with other logs may have moved to another buffer.
+      view = viewOf(page.bytes);
+    }
+  }
+  return hash;
 }

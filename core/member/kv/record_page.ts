@@ -49,6 +49,8 @@ export class RecordPage {
   /** The index in `#bytes` after the last record. */
   #end = 0;
   #count = 0;
+  /** A search reads this of many pages, and would miss the processor's cache twice more in `#links`. */
+  #firstNumber: ChangeNumber = 0;
   /** What `encoded` has returned last, if it is in `#bytes`. */
   #encoded: Uint8Array | null = null;
   #isClosed = false;
@@ -96,7 +98,7 @@ export class RecordPage {
   }
 
   get firstNumber(): ChangeNumber {
-    return this.numberAt(0);
+    return this.#firstNumber;
   }
 
   /** Nothing is added to a closed page, so it keeps no room for more. */
@@ -158,6 +160,7 @@ export class RecordPage {
     if (this.#count === this.#starts.length) this.#makeSlots();
     const slot = this.#count++, at = slot * LINK_COUNT, number = Math.abs(links.number);
     if (number > INT32_MAX && this.#links instanceof Int32Array) this.#links = new Float64Array(this.#links);
+    if (slot === 0) this.#firstNumber = number;
     this.#end = end;
     this.#starts[slot] = start;
     this.#links[at] = number;
@@ -213,10 +216,9 @@ export class RecordPage {
 
   /** Adds a record of another page. */
   addCopy(page: RecordPage, slot: number): void {
-    const record = page.recordAt(slot);
-    const place = { main: record.modRevision, sub: record.sub, isDeletion: record.isDeletion };
-    const start = this.add(place, record.sizeBytes(), page.linksAt(slot));
-    record.copyInto(this.#bytes, start);
+    const from = page.startAt(slot), sizeBytes = page.sizeAt(slot);
+    const start = this.add(page.placeAt(slot), sizeBytes, page.linksAt(slot));
+    this.#bytes.set(page.#bytes.subarray(from, from + sizeBytes), start);
   }
 
   /** The slot of the first record with this number or a higher one; `count` when there is none. */
@@ -243,6 +245,15 @@ export class RecordPage {
 
   revisionAt(slot: number): Revision {
     return readUint64(this.#bytes, this.#starts[slot]!);
+  }
+
+  placeAt(slot: number): RevisionPlace {
+    return readPlace(this.#bytes, this.#starts[slot]!);
+  }
+
+  /** Where the record's mvccpb.KeyValue begins in `bytes`. */
+  startAt(slot: number): number {
+    return this.#starts[slot]! + RECORD_HEADER_BYTES;
   }
 
   /** Size of the record's mvccpb.KeyValue. */
@@ -277,12 +288,16 @@ export function endOfRecord(bytes: Uint8Array, start: number): number {
 
 /** The record that begins at `start` with its header, or null when its mvccpb.KeyValue is invalid. */
 export function readRecord(bytes: Uint8Array, start: number): KvRecord | null {
-  const place = {
+  const place = readPlace(bytes, start);
+  return KvRecord.read(place, bytes, start + RECORD_HEADER_BYTES, endOfRecord(bytes, start));
+}
+
+function readPlace(bytes: Uint8Array, start: number): RevisionPlace {
+  return {
     main: readUint64(bytes, start),
     sub: readUint64(bytes, start + 8),
     isDeletion: bytes[start + 16] !== 0,
   };
-  return KvRecord.read(place, bytes, start + RECORD_HEADER_BYTES, endOfRecord(bytes, start));
 }
 
 /** `theirs` if both begin with the same numbers, else `ours`. */

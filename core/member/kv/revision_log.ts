@@ -44,6 +44,12 @@ export interface RevisionLogState {
   readonly garbage: GarbageTotalsState;
 }
 
+interface PageSlots {
+  readonly page: RecordPage;
+  readonly firstSlot: number;
+  readonly endSlot: number;
+}
+
 export class RevisionLog {
   readonly #pages: RecordPage[];
   /** Number of records in the last page that belong to this log. */
@@ -309,7 +315,7 @@ export class RevisionLog {
 
   /** The puts before `before` that the changes from `from` up to `end` have overwritten or deleted. */
   *supersededFrom(from: ChangeNumber, end: ChangeNumber = Infinity, before = from): Generator<ChangeNumber> {
-    for (const { page, firstSlot, endSlot } of this.#slotsBetween(from, end)) {
+    for (const { page, firstSlot, endSlot } of this.slotsBetween(from, end)) {
       for (let slot = firstSlot; slot < endSlot; slot++) {
         const { older } = page.linksAt(slot);
         if (older > 0 && older < before) yield older;
@@ -320,13 +326,14 @@ export class RevisionLog {
   /** The sum of `sizeOf` over the changes from `from` up to `end`. */
   sizeBetween(from: ChangeNumber, end: ChangeNumber): number {
     let sizeBytes = 0;
-    for (const { page, firstSlot, endSlot } of this.#slotsBetween(from, end)) {
+    for (const { page, firstSlot, endSlot } of this.slotsBetween(from, end)) {
       for (let slot = firstSlot; slot < endSlot; slot++) sizeBytes += page.sizeAt(slot);
     }
     return sizeBytes;
   }
 
-  *#slotsBetween(from: ChangeNumber, end: ChangeNumber) {
+  /** The changes from `from` up to `end`, page by page, for work that need not decode them. */
+  *slotsBetween(from: ChangeNumber, end: ChangeNumber): Generator<PageSlots> {
     for (let index = Math.max(0, this.#pageIndexOf(from)); index < this.#pages.length; index++) {
       const page = this.#pages[index]!;
       if (page.firstNumber >= end) return;
