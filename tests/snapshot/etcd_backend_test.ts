@@ -182,12 +182,10 @@ Deno.test("a restore with a bumped revision gives the same store as etcd's", () 
 
   const ours = withLaterRevision(expectValid(decodeBackend(database({ key }))).kv, 1000);
 
-  assert.deepEqual([ours.revision, ours.compactRevision, ours.keyCount, ours.recordCount], [
-    1002,
-    1002,
-    1,
-    2,
-  ]);
+  assert.deepEqual(
+    [ours.revision, ours.compactRevision, ours.keyCount, ours.recordCount],
+    [1002, 1002, 1, 2],
+  );
   assert.deepEqual([...ours.changesSince(1002)], []);
   assert.ok(equalBytes(ours.encode(), theirs.kv.encode()));
   assert.deepEqual(expectValid(decodeBackend(encodeBackend(machineOf(theirs)))).kv.hashKv(), ours.hashKv());
@@ -243,6 +241,15 @@ Deno.test("a damaged database is read or refused, and never crashes the reader",
 
 Deno.test("a restored disk recovers all keys and leases, with the new members only", () => {
   const { kv } = historyOf({ seed: 8, stepCount: 300, compactAtPerMille: 300 });
+  expectRestored(kv);
+  // A large store is written page by page.
+  for (let at = 0; at < 30; at++) {
+    kv.apply(putRequest({ key: utf8(`k${at}`), value: utf8(`${at}`.repeat(40_000)) }));
+  }
+  expectRestored(kv);
+});
+
+function expectRestored(kv) {
   const members = [4, 5].map((i) => ({
     id: memberIdOf(i),
     name: `m${i}`,
@@ -265,4 +272,4 @@ Deno.test("a restored disk recovers all keys and leases, with the new members on
   const machine = StateMachine.decode(recovered.snapshot!.data, recovered.snapshot!.meta.index)!;
   assert.ok(equalBytes(machine.kv.encode(), kv.encode()));
   assert.deepEqual(machine.members.capture(), { members, removed: [] });
-});
+}

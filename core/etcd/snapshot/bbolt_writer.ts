@@ -10,8 +10,9 @@
 
 import type { Steps } from "../../base/steps.ts";
 import { assert } from "../../base/assert.ts";
+import { writeUint32, writeUint56 } from "../../base/little_endian.ts";
 import { SharedBuffer } from "../../base/shared_buffer.ts";
-import { compareBytes, concatBytes, copyInto, EMPTY_BYTES, utf8 } from "../../base/bytes.ts";
+import { compareBytes, concatBytes, copyInto, EMPTY_BYTES, utf8, viewOf } from "../../base/bytes.ts";
 import {
   BRANCH_PAGE,
   BUCKET_ELEMENT,
@@ -45,8 +46,8 @@ const PAGES = new SharedBuffer();
 export interface Pair {
   readonly keyBytes: number;
   readonly valueBytes: number;
-  readonly key: () => Uint8Array;
-  readonly value: () => Uint8Array;
+  key(): Uint8Array;
+  value(): Uint8Array;
 }
 
 export interface Bucket {
@@ -169,7 +170,8 @@ function* planTree(pairs: Iterable<Pair>, firstPage: number): Steps<Tree> {
 function* planLeaves(pairs: Iterable<Pair>): Steps<Leaf[]> {
   const leaves: Leaf[] = [];
   let pairCount = 0;
-  for (const { keyBytes, valueBytes, key } of pairs) {
+  for (const pair of pairs) {
+    const { keyBytes, valueBytes } = pair;
     assert(keyBytes >= 1 && keyBytes <= KEY_BYTES_MAX, () => `a key of ${keyBytes} bytes`);
     if (++pairCount % PAIRS_PER_STEP === 0) yield;
     const pairBytes = ELEMENT_BYTES + keyBytes + valueBytes;
@@ -177,7 +179,7 @@ function* planLeaves(pairs: Iterable<Pair>): Steps<Leaf[]> {
     if (leaf !== undefined && leaf.sizeBytes + pairBytes <= PAGE_BYTES) {
       leaf.pairCount += 1;
       leaf.sizeBytes += pairBytes;
-    } else leaves.push({ firstKey: key(), pairCount: 1, sizeBytes: PAGE_HEADER_BYTES + pairBytes });
+    } else leaves.push({ firstKey: pair.key(), pairCount: 1, sizeBytes: PAGE_HEADER_BYTES + pairBytes });
   }
   if (leaves.length === 0) leaves.push({ firstKey: EMPTY_BYTES, pairCount: 0, sizeBytes: PAGE_HEADER_BYTES });
   return leaves;
@@ -238,19 +240,18 @@ function* treePages(tree: Tree, pairs: Iterable<Pair>, flags: number): Generator
 function leafPage(pairs: readonly Pair[], page: number, sizeBytes: number, flags: number): Uint8Array {
   const pageCount = pagesFor(sizeBytes);
   const bytes = newPage({ id: page, flags: LEAF_PAGE, count: pairs.length, pageCount }, sizeBytes);
-  const view = viewOf(bytes);
   let at = PAGE_HEADER_BYTES + pairs.length * ELEMENT_BYTES;
   let lastKey: Uint8Array | null = null;
   pairs.forEach((pair, i) => {
     const element = PAGE_HEADER_BYTES + i * ELEMENT_BYTES;
-    const [key, value] = [pair.key(), pair.value()];
+    const key = pair.key(), value = pair.value();
     assert(lastKey === null || compareBytes(lastKey, key) < 0, "keys out of order");
     lastKey = key;
     assert(at + key.length + value.length <= bytes.length, "a pair larger than was planned for");
-    view.setUint32(element, flags, true);
-    view.setUint32(element + 4, at - element, true);
-    view.setUint32(element + 8, key.length, true);
-    view.setUint32(element + 12, value.length, true);
+    writeUint32(bytes, element, flags);
+    writeUint32(bytes, element + 4, at - element);
+    writeUint32(bytes, element + 8, key.length);
+    writeUint32(bytes, element + 12, value.length);
     at = copyInto(bytes, copyInto(bytes, at, key), value);
   });
   return bytes;
@@ -284,16 +285,10 @@ interface PageHeader {
 
 function newPage(header: PageHeader, sizeBytes: number = header.pageCount * PAGE_BYTES): Uint8Array {
   const bytes = PAGES.room(sizeBytes);
-  const view = viewOf(bytes);
-  view.setBigUint64(0, BigInt(header.id), true);
-  view.setUint16(8, header.flags, true);
-  view.setUint16(10, header.count, true);
-  view.setUint32(12, header.pageCount - 1, true);
+  writeUint56(bytes, 0, header.id);
+  writeUint32(bytes, 8, header.flags | header.count << 16);
+  writeUint32(bytes, 12, header.pageCount - 1);
   return bytes;
-}
-
-function viewOf(bytes: Uint8Array): DataView {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 }
 
 function bucketHeader(rootPage: number): Uint8Array {

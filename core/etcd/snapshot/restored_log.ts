@@ -2,6 +2,7 @@
 // state is written like a snapshot from a leader, so that the member starts from it without special rules.
 
 import type { AuthStore } from "../../member/auth/auth_store.ts";
+import { concatBytes } from "../../base/bytes.ts";
 import { joinedCrc32c, rememberedCrc32c } from "../../base/crc32c.ts";
 import type { DiskOp } from "../../base/disk.ts";
 import type { ClusterId, MemberId, Revision } from "../../base/ids.ts";
@@ -12,8 +13,9 @@ import type { MemberInfo } from "../../member/io.ts";
 import { MEMBER_DEFAULTS } from "../../member/options.ts";
 import type { RecoveredLog } from "../../member/replication/consensus_state.ts";
 import { StateMachine } from "../../member/replication/state_machine.ts";
-import type { ConfState, Snapshot } from "../../member/raft/types.ts";
+import type { ConfState } from "../../member/raft/types.ts";
 import type { WalIdentity } from "../../member/wal/segment.ts";
+import type { SnapshotInParts } from "../../member/wal/snapshot_file.ts";
 import { WalWriter } from "../../member/wal/wal_writer.ts";
 
 /**
@@ -58,23 +60,31 @@ export function restoredDisk({ kv, auth, keptDeletionsAt }: RestoredState, targe
     clusterVersion: null,
     applied: members.length,
   });
-  return firstOps({ clusterId: target.clusterId, memberId: target.self }, {
-    hardState: { term: 1, vote: null, commit: machine.applied },
-    snapshot: snapshotOf(machine, 1),
-    entries: [],
-  });
+  return firstOps(
+    { clusterId: target.clusterId, memberId: target.self },
+    {
+      hardState: { term: 1, vote: null, commit: machine.applied },
+      snapshot: snapshotOf(machine, 1),
+      entries: [],
+    },
+  );
 }
 
 /** A snapshot of the machine, with the configuration that follows from its member list. */
-export function snapshotOf(machine: StateMachine, term: number): Snapshot {
-  const confState = confStateOf(machine.members.list());
-  const data = machine.encode();
+export function snapshotOf(machine: StateMachine, term: number): SnapshotInParts {
+  const confState = confStateOf(machine.members.list()), parts = [...machine.encodedParts()];
   // Encoding has checksummed the store's pages already.
   let dataCheck = 0;
-  for (const part of machine.encodedParts()) {
-    dataCheck = joinedCrc32c(dataCheck, rememberedCrc32c(part), part.length);
-  }
-  return { meta: { index: machine.applied, term, confState }, data, dataCheck };
+  for (const part of parts) dataCheck = joinedCrc32c(dataCheck, rememberedCrc32c(part), part.length);
+  let data: Uint8Array | undefined;
+  return {
+    meta: { index: machine.applied, term, confState },
+    parts,
+    dataCheck,
+    get data(): Uint8Array {
+      return data ??= concatBytes(parts);
+    },
+  };
 }
 
 export function confStateOf(members: readonly MemberInfo[]): ConfState {

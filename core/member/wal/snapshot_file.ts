@@ -61,28 +61,33 @@ export function encodeSnapshot(
 /** Data of this size is not copied to join it with the head of its file. */
 const LARGE_BYTES_MIN = 1024 * 1024;
 
+/** A snapshot that is written from the parts of its data, which then need not be joined. */
+export interface SnapshotInParts extends Snapshot {
+  readonly parts?: readonly Uint8Array[];
+}
+
 /**
  * The operations that write the file, which is valid only with its mark.
  * @returns also the header check for the mark.
  */
 export function writeSnapshot(
   identity: WalIdentity,
-  snapshot: Snapshot,
+  snapshot: SnapshotInParts,
 ): { ops: DiskOp[]; fileCheck: number } {
-  const { meta, data, dataCheck } = snapshot;
-  const file = snapshotFile(meta);
-  if (data.length < LARGE_BYTES_MIN) {
-    const { bytes, fileCheck } = encodeSnapshot(identity, { meta, data });
+  const { meta, parts = [snapshot.data] } = snapshot;
+  const file = snapshotFile(meta), sizeBytes = parts.reduce((sum, part) => sum + part.length, 0);
+  if (sizeBytes < LARGE_BYTES_MIN) {
+    const { bytes, fileCheck } = encodeSnapshot(identity, { meta, data: concatBytes(parts) });
     return { ops: [{ kind: "replace", file, bytes }], fileCheck };
   }
-  const head = encodeSnapshotHead(identity, meta, {
-    sizeBytes: data.length,
-    check: dataCheck ?? crc32c(data),
-  });
-  const ops: DiskOp[] = [
-    { kind: "replace", file, bytes: head.bytes },
-    { kind: "append", file, offsetBytes: head.bytes.length, bytes: data },
-  ];
+  const check = snapshot.dataCheck ?? parts.reduce((check, part) => crc32c(part, check), 0);
+  const head = encodeSnapshotHead(identity, meta, { sizeBytes, check });
+  const ops: DiskOp[] = [{ kind: "replace", file, bytes: head.bytes }];
+  let offsetBytes = head.bytes.length;
+  for (const bytes of parts) {
+    ops.push({ kind: "append", file, offsetBytes, bytes });
+    offsetBytes += bytes.length;
+  }
   return { ops, fileCheck: head.fileCheck };
 }
 

@@ -10,8 +10,10 @@ import { afterIo } from "../turns.ts";
 import { nativeSha256 } from "../process/sha256.ts";
 import { storedHash } from "../credentials/stored_password.ts";
 import { hasV2Authentication, V2_PREFIX } from "../v3_view/v2_layout.ts";
-import { Maintenance, type SnapshotResponse } from "#core/member/wire/gen/rpc_pb.ts";
-import { call, type CallReply } from "#core/member/wire/rpc.ts";
+import { Maintenance, type SnapshotResponse, SnapshotResponseSchema } from "#core/member/wire/gen/rpc_pb.ts";
+import { call, type CallReply, jsonOf, type WireResponse } from "#core/member/wire/rpc.ts";
+import { writeBytes, writeNumber } from "#core/member/wire/op_codec.ts";
+import { ProtoWriter } from "#core/member/wire/proto_cursor.ts";
 
 /** Sending pauses at this many unacknowledged messages (512 KiB). */
 const UNACKED_COUNT_MAX = 16;
@@ -19,6 +21,21 @@ const UNACKED_COUNT_MAX = 16;
 const TURN_COUNT = 8;
 
 type Piece = Pick<SnapshotResponse, "blob" | "remainingBytes">;
+
+const writer = new ProtoWriter();
+
+/** The protobuf library would copy each piece three times. */
+function responseOf(blob: Uint8Array, remainingBytes: number): WireResponse {
+  return {
+    toBytes: () => {
+      writeNumber(writer.begin(), 2, remainingBytes);
+      writeBytes(writer, 3, blob);
+      return writer.finish();
+    },
+    toJson: () => jsonOf(SnapshotResponseSchema, { blob, remainingBytes: BigInt(remainingBytes) }),
+    large: null,
+  };
+}
 
 /** @param machine returns the present state machine, because a snapshot from the leader replaces it. */
 export function snapshotCall(machine: () => StateMachine): EtcdCall {
@@ -46,7 +63,7 @@ export function snapshotCall(machine: () => StateMachine): EtcdCall {
         if (isOver) return;
         remainingBytes -= blob.length;
         unackedCount += 1;
-        reply.send({ blob, remainingBytes: BigInt(remainingBytes) });
+        reply.sendEncoded(responseOf(blob, remainingBytes));
       }
       reply.end(null);
     }
