@@ -11,6 +11,12 @@ export const SHARED_BYTES_MAX = 4 * 1024;
 export class SharedBuffer {
   #buffer: Uint8Array = EMPTY_BYTES;
   #usedBytes = 0;
+  readonly #bufferBytesMax: number;
+
+  /** @param bufferBytesMax at least `SHARED_BYTES_MAX`. One string that is kept keeps this much. */
+  constructor(bufferBytesMax = BUFFER_BYTES_MAX) {
+    this.#bufferBytesMax = bufferBytesMax;
+  }
 
   /** Holds the bytes that were added last. */
   get buffer(): Uint8Array {
@@ -31,7 +37,7 @@ export class SharedBuffer {
     if (this.#usedBytes + length > this.#buffer.length) {
       // Each is larger than the one before, because a few strings need no large buffer.
       const sizeBytes = Math.max(FIRST_BUFFER_BYTES, length, 2 * this.#buffer.length);
-      this.#buffer = new Uint8Array(Math.min(sizeBytes, BUFFER_BYTES_MAX));
+      this.#buffer = new Uint8Array(Math.min(sizeBytes, this.#bufferBytesMax));
       this.#usedBytes = 0;
     }
     const start = this.#usedBytes;
@@ -48,7 +54,7 @@ export class SharedBuffer {
 
   /** A copy of `bytes`, of any length. */
   copy(bytes: Uint8Array): Uint8Array {
-    if (bytes.length > SHARED_BYTES_MAX) return bytes.slice();
+    if (bytes.length > SHARED_BYTES_MAX) return new Uint8Array(bytes);
     const start = this.add(bytes);
     return this.#buffer.subarray(start, start + bytes.length);
   }

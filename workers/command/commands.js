@@ -2,6 +2,7 @@
 // The table of subcommands and tasks: what each one runs, what it installs first, and what it may do. The launcher,
 // bin/etcd, the package build and the tools that start members all read it.
 
+import { LONG_CTL_WORDS } from "./ctl_words.js";
 import { EXTRAS } from "./extras.js";
 import { pathOf } from "./project.js";
 
@@ -46,6 +47,8 @@ const MEMBER = {
     "--heap-growing-percent=30",
     // Once some requests have waited for the disk, V8 would allocate all later ones in the old generation.
     "--no-allocation-site-pretenuring",
+    // A full collection would drop the shapes of short-lived objects, and with them the code compiled for a put.
+    "--retain-maps-for-n-gc=1000000",
   ],
   // With one arena, memory freed by the compiler's threads is reused for data. Only glibc reads this variable.
   env: { GLIBC_TUNABLES: "glibc.malloc.arena_max=1" },
@@ -90,7 +93,7 @@ const OWN_COMMANDS = {
     // The user names the endpoints, certificates and snapshot files. Only `lock NAME COMMAND` keeps RUN.
     permissions: [READ, WRITE, RUN, "--allow-net"],
     readsEnv: ["ETCDCTL_*", "SSL_CERT_FILE", ...LOCALE],
-    execsUnless: ["lock", "elect", "watch", "keep-alive"],
+    execsUnless: LONG_CTL_WORDS,
   },
   "grpc-proxy": {
     ...MEMBER,

@@ -94,6 +94,7 @@ export function* printAs(
 const NEWLINE = 0x0a;
 
 function joinLines(lines: readonly Output[]): Output {
+  if (lines.length === 1) return lines[0]!;
   if (lines.every((line) => typeof line === "string")) return lines.join("\n");
   const parts = lines.map(bytesOfOutput);
   const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length + 1, 0) - 1).fill(NEWLINE);

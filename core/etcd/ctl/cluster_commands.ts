@@ -17,7 +17,7 @@ import {
   sendRequest,
   text,
 } from "./call.ts";
-import { goJson, unlessEmpty } from "./go_text.ts";
+import { goJson, unlessEmpty } from "./go_json.ts";
 import { field, headerJson, headerLines, memberJson } from "./printing.ts";
 import { CtlFailure, type CtlRun, EXIT, print, printError } from "./step.ts";
 import { drawTable } from "./table.ts";

@@ -1,6 +1,5 @@
-// Go's text formats, as far as etcdctl's output needs them: quoted strings, durations, sizes, JSON, integers.
+// Go's text formats, as far as etcdctl's output needs them: quoted strings, durations, sizes, integers.
 
-import { base64Encode } from "@bufbuild/protobuf/wire";
 import { fromUtf8, utf8 } from "../../base/bytes.ts";
 import { isSurrogate, rawByteOf } from "./words.ts";
 
@@ -93,50 +92,4 @@ export function parseInteger(
   const value = negative ? -size : size;
   const [low, high] = signed ? [-(2n ** 63n), 2n ** 63n - 1n] : [0n, 2n ** 64n - 1n];
   return value < low || value > high ? `strconv.${call}: parsing ${quoted(text)}: value out of range` : value;
-}
-
-export type GoJson =
-  | string
-  | number
-  | bigint
-  | boolean
-  | null
-  | Uint8Array
-  | readonly GoJson[]
-  | { readonly [name: string]: GoJson | undefined };
-
-/**
- * JSON like that of Go's encoder: bytes as base64, 64-bit integers as digits, and "<", ">" and "&" escaped.
- */
-export function goJson(value: GoJson): string {
-  if (value === null || typeof value === "boolean" || typeof value === "number") return String(value);
-  if (typeof value === "bigint") return value.toString();
-  if (typeof value === "string") return jsonString(value);
-  if (value instanceof Uint8Array) return `"${base64Encode(value)}"`;
-  if (Array.isArray(value)) return `[${(value as readonly GoJson[]).map(goJson).join(",")}]`;
-  const object = value as { readonly [name: string]: GoJson | undefined };
-  const fields: string[] = [];
-  for (const name in object) {
-    const field = object[name];
-    if (field !== undefined) fields.push(`${jsonString(name)}:${goJson(field)}`);
-  }
-  return `{${fields.join(",")}}`;
-}
-
-/** Such as a field's name. */
-const PLAIN_WORD = /^\w*$/;
-
-function jsonString(text: string): string {
-  if (PLAIN_WORD.test(text)) return `"${text}"`;
-  return JSON.stringify(text).replace(
-    /[<>&\u2028\u2029]/g,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
-  );
-}
-
-/** For a field that Go leaves out when it has its zero value. (json:",omitempty") */
-export function unlessEmpty<T extends GoJson>(value: T): T | undefined {
-  const isEmpty = value === 0 || value === 0n || value === "" || value === false ||
-    ((Array.isArray(value) || value instanceof Uint8Array) && value.length === 0);
-  return isEmpty ? undefined : value;
 }

@@ -28,6 +28,7 @@ import { pathOf } from "../../member/wire/rpc.ts";
 import { encodeRequest } from "../../member/wire/write_codec.ts";
 import type { MemberAnswer } from "../api/answers.ts";
 import * as read from "./grpc_results.ts";
+import { decodeResponse } from "./kv_results.ts";
 
 export interface WireCall<Answer = MemberAnswer> {
   readonly path: string;
@@ -51,13 +52,10 @@ export function callOf(request: ClientRequest): WireCall {
   const { method: cluster } = Cluster, { method: lease } = Lease, { method: maintenance } = Maintenance;
   switch (request.kind) {
     case "range":
-      return kvCall(KV.method.range, request, read.range);
     case "put":
-      return kvCall(KV.method.put, request, read.put);
     case "deleteRange":
-      return kvCall(KV.method.deleteRange, request, read.deleteRange);
     case "txn":
-      return kvCall(KV.method.txn, request, read.txn);
+      return kvCall(request);
     case "compact":
       return wireCall(KV.method.compact, { ...request, revision: BigInt(request.revision) }, read.compact);
     case "leaseGrant":
@@ -125,12 +123,13 @@ export function snapshotCall(): WireCall<Uint8Array> {
 
 type Method<In, Out> = Omit<DescMethod, "input" | "output"> & { readonly input: In; readonly output: Out };
 
-function kvCall<Out extends DescMessage>(
-  method: Method<DescMessage, Out>,
-  request: RequestOp,
-  resultOf: (response: MessageShape<Out>) => ClientResult,
-): WireCall {
-  return { ...wireCall(method, {}, resultOf), message: encodeRequest(request) };
+function kvCall(request: RequestOp): WireCall {
+  return {
+    path: pathOf(KV.method[request.kind]),
+    message: encodeRequest(request),
+    isStream: false,
+    read: (response) => decodeResponse(response, request.kind),
+  };
 }
 
 export function wireCall<In extends DescMessage, Out extends DescMessage>(

@@ -2,7 +2,7 @@
 
 import type { ClusterId, MemberId, Revision } from "../../base/ids.ts";
 import type { ClientResult, MemberInfo } from "../../member/io.ts";
-import type { KeyValue, ResponseOp } from "../../member/kv/requests.ts";
+import type { KeyValue } from "../../member/kv/requests.ts";
 import type { WireHeader } from "../../member/wire/kv_messages.ts";
 import type { MemberAnswer } from "../api/answers.ts";
 import { Event_EventType, type KeyValue as WireKeyValue } from "../../member/wire/gen/kv_pb.ts";
@@ -16,23 +16,6 @@ export function responseHeader(header: WireHeader | undefined): MemberAnswer["he
     revision: Number(header?.revision ?? 0n),
     raftTerm: Number(header?.raftTerm ?? 0n),
   };
-}
-
-export function range({ header, kvs, more, count }: rpc.RangeResponse): ResponseOp {
-  return { kind: "range", revision: revisionOf(header), kvs: kvs.map(keyValue), more, count: Number(count) };
-}
-
-export function put({ header, prevKv }: rpc.PutResponse): ResponseOp {
-  return { kind: "put", revision: revisionOf(header), prevKv: prevKv ? keyValue(prevKv) : null };
-}
-
-export function deleteRange({ header, deleted, prevKvs }: rpc.DeleteRangeResponse): ResponseOp {
-  const revision = revisionOf(header);
-  return { kind: "deleteRange", revision, deleted: Number(deleted), prevKvs: prevKvs.map(keyValue) };
-}
-
-export function txn({ header, succeeded, responses }: rpc.TxnResponse): ResponseOp {
-  return { kind: "txn", revision: revisionOf(header), succeeded, responses: responses.map(operation) };
 }
 
 export function compact({ header }: rpc.CompactionResponse): ClientResult {
@@ -130,21 +113,6 @@ export function alarms({ alarms }: rpc.AlarmResponse): ClientResult {
 
 export function done(): ClientResult {
   return { kind: "done" };
-}
-
-function operation({ response }: rpc.ResponseOp): ResponseOp {
-  switch (response.case) {
-    case "responseRange":
-      return range(response.value);
-    case "responsePut":
-      return put(response.value);
-    case "responseDeleteRange":
-      return deleteRange(response.value);
-    case "responseTxn":
-      return txn(response.value);
-    case undefined:
-      throw new Error("an operation has no response");
-  }
 }
 
 export function keyValue(

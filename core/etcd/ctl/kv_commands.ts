@@ -29,7 +29,8 @@ import {
   text,
 } from "./call.ts";
 import type { FlagSpec } from "./flag_words.ts";
-import { goJson, parseInteger } from "./go_text.ts";
+import { goJsonBytes } from "./go_json.ts";
+import { parseInteger } from "./go_text.ts";
 import { headerJson, headerLines, kvResponseJson, kvResponseLines, kvResponsePlain } from "./printing.ts";
 import { CtlFailure, type CtlRun, EXIT, print } from "./step.ts";
 import { bytesOfWord } from "./words.ts";
@@ -231,7 +232,7 @@ export function printKv(
   const header = headerOf(answer);
   return printAs(call, {
     simple: () => kvResponsePlain(result, { hex: call.hex, valueOnly }),
-    json: () => goJson({ header: headerJson(header), ...kvResponseJson(result) }),
+    json: () => [goJsonBytes({ header: headerJson(header), ...kvResponseJson(result) })],
     fields: () => [...headerLines(header), ...kvResponseLines(result)],
   });
 }

@@ -5,7 +5,8 @@ import type { KeyValue, LeaseId, ResponseOp, TxnResponse } from "../../member/kv
 import type { MemberInfo } from "../../member/io.ts";
 import type { WireHeader } from "../../member/wire/kv_messages.ts";
 import { idToInt64, idToUint64 } from "../../member/wire/integers.ts";
-import { type GoJson, hexEscaped, quoted, unlessEmpty } from "./go_text.ts";
+import { type GoJson, unlessEmpty } from "./go_json.ts";
+import { hexEscaped, quoted } from "./go_text.ts";
 import type { Output } from "./step.ts";
 import { wordOfBytes } from "./words.ts";
 

@@ -1,7 +1,8 @@
 // snapshot save, status and restore. Files are kept by the command line's host.
 
 import { badArgs, bool, type CtlCommand, printAs, text } from "./call.ts";
-import { goJson, humanBytes } from "./go_text.ts";
+import { goJson } from "./go_json.ts";
+import { humanBytes } from "./go_text.ts";
 import { field } from "./printing.ts";
 import { CtlFailure, EXIT, type KeptSnapshot, print, type SnapshotFigures } from "./step.ts";
 import { drawTable } from "./table.ts";

@@ -6,7 +6,7 @@ import type { WatchEvent } from "../../member/kv/stored_events.ts";
 import { AUTO_WATCH_ID } from "../../member/kv/watch_hub.ts";
 import { headerOf, type MemberAnswer, resultOf } from "../api/answers.ts";
 import { badArgs, bool, type CtlCall, type CtlCommand, int, intFlag, isSet, printAs } from "./call.ts";
-import { goJson } from "./go_text.ts";
+import { goJson } from "./go_json.ts";
 import { keySpan } from "./kv_commands.ts";
 import { headerJson, headerLines, kvJson, kvLines, kvPlain } from "./printing.ts";
 import { CtlFailure, type CtlRun, EXIT, printError, type WatchUpdate } from "./step.ts";

@@ -76,7 +76,7 @@ export function readPut(reader: ProtoReader): PutRequest {
   return { kind: "put", key, value, lease, prevKv, ignoreValue, ignoreLease };
 }
 
-function readLease(reader: ProtoReader): LeaseId {
+export function readLease(reader: ProtoReader): LeaseId {
   const id = reader.id();
   return id === NO_LEASE ? "" : id;
 }

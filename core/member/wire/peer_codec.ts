@@ -6,6 +6,7 @@
 // Frames may come from an untrusted sender. Decoding never throws, allocates in proportion to the size of the
 // frame, and refuses messages that no correct member sends.
 
+import { SharedBuffer } from "../../base/shared_buffer.ts";
 import { concatBytes, EMPTY_BYTES } from "../../base/bytes.ts";
 import type { MemberId } from "../../base/ids.ts";
 import type { Message, MessageKind } from "../raft/message.ts";
@@ -164,6 +165,9 @@ export function decodeSnapshot(bytes: Uint8Array): Snapshot | Malformed {
   });
 }
 
+/** A buffer for each entry would cost more than decoding it. */
+const ENTRIES = new SharedBuffer();
+
 function writeEntry(entry: Entry): void {
   const start = writer.open(7);
   writer.number(1, ENTRY_KINDS.indexOf(entry.kind));
@@ -232,7 +236,7 @@ function readEntry(reader: ProtoReader): Entry {
     if (field === 1) kindNumber = reader.number("entry type");
     else if (field === 2) term = reader.number("entry term");
     else if (field === 3) index = reader.number("entry index");
-    else if (field === 4) data = reader.bytes();
+    else if (field === 4) data = ENTRIES.copy(reader.view());
     else reader.skip(); // a field of a later release
   }
   const kind = ENTRY_KINDS[kindNumber];

@@ -18,6 +18,7 @@ import {
 } from "#workers/deno/http2/frames.ts";
 import { hpackEncode } from "#workers/deno/http2/hpack.ts";
 import { ServerConnection } from "#workers/deno/http2/server_connection.ts";
+import { stubGlobals } from "../../support/stub_globals.ts";
 
 const REQUEST_COUNT = 200;
 const REQUEST_MS = 0.5;
@@ -48,29 +49,33 @@ Deno.test("the requests in one chunk are handled in order, yielding to other wor
   assert(Math.max(...turns) <= 50, `${turns.filter((count) => count > 0)} requests in a turn`);
 });
 
-Deno.test("a ping is acknowledged with the next response, or alone if none follows", async () => {
-  let written = Promise.withResolvers<number[]>();
-  const write = (bytes: Uint8Array) =>
-    written.resolve(new FrameSplitter().take(bytes)!.map(({ type }) => type));
+Deno.test("a ping's acknowledgement goes with a large response at once, and else after a pause", async () => {
+  const ticks = [], writes = [];
+  using _ = stubGlobals({
+    AbortSignal: { timeout: () => ({ addEventListener: (_name, tick) => ticks.push(tick) }) },
+  });
+  const write = (bytes) => writes.push(new FrameSplitter().take(bytes).map(({ type }) => type));
   const socket = Object.assign(new EventEmitter(), { write, writableLength: 0, pause() {}, resume() {} });
-  new ServerConnection(socket as unknown as net.Socket, (stream) => {
-    stream.sendHeaders(hpackEncode([[":status", "200"]]), true);
+  new ServerConnection(socket as unknown as net.Socket, (stream, headers) => {
+    stream.sendData(new Uint8Array(Number(headers.get("size"))));
     return { onData() {}, onEnd() {}, onAborted() {} };
   });
-  const nextWriteAfter = async (...chunks: Uint8Array[]) => {
-    written = Promise.withResolvers();
-    for (const chunk of chunks) await socket.emit("data", chunk);
-    return await written.promise;
+  let streamId = -1;
+  const ping = () => socket.emit("data", frame(TYPE.ping, 0, 0, new Uint8Array(8)));
+  const tick = () => ticks.shift()();
+  const ask = (size) => () =>
+    socket.emit("data", joinFrames(headerFrames(0, streamId += 2, hpackEncode([["size", `${size}`]]))));
+  const writtenAfter = async (...steps) => {
+    for (const step of steps) await step();
+    return writes.splice(0);
   };
-  const ping = frame(TYPE.ping, 0, 0, new Uint8Array(8));
-  const request = joinFrames(headerFrames(FLAG.endStream, 1, hpackEncode([[":path", "/"]])));
-  await nextWriteAfter(Uint8Array.from(PREFACE));
+  await writtenAfter(() => socket.emit("data", PREFACE));
 
-  assert.deepEqual(await nextWriteAfter(ping), [TYPE.ping]);
-  assert.deepEqual((await nextWriteAfter(ping, request)).filter((type) => type !== TYPE.resetStream), [
-    TYPE.headers,
-    TYPE.ping,
-  ]);
+  assert.deepEqual(await writtenAfter(ping, ask(10), tick, tick), [[TYPE.data], [TYPE.ping]]);
+  assert.deepEqual(await writtenAfter(ping, tick, ask(10), tick), [[TYPE.data, TYPE.ping]]);
+  assert.deepEqual(await writtenAfter(ping, ask(10_000)), [[TYPE.data, TYPE.ping]]);
+  assert.deepEqual(await writtenAfter(ping, ping, tick, tick), [[TYPE.ping], [TYPE.ping]]);
+  assert.deepEqual(ticks, []);
 });
 
 // Clients close the connection when the first headers after that do not tell the new size. (RFC 7541 §4.2)

@@ -2,12 +2,13 @@
 
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
-import { once } from "node:events";
 import { concatBytes, equalBytes, fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { type Endpoint, parseUrl } from "#core/etcd/flags/urls.ts";
 import { dialPlain } from "#workers/deno/net/plain_socket.ts";
 
 const endpointOf = (host: string, port: number) => parseUrl(`http://${host}:${port}`) as Endpoint;
+
+const once = (socket, event) => new Promise((resolve) => socket.on(event, resolve));
 
 async function connected(host = "127.0.0.1") {
   using listener = Deno.listen({ hostname: "127.0.0.1", port: 0 });
@@ -36,7 +37,7 @@ Deno.test("more than the system can buffer passes both ways, whole and in order"
 
 Deno.test("a paused socket reads nothing, and gets the server's last bytes once it resumes", async () => {
   const { socket, received, closed, server } = await connected();
-  socket.once("data", () => socket.pause());
+  socket.on("data", () => received.length === 1 && socket.pause());
   await Promise.all([server.write(utf8("a")), once(socket, "data")]);
 
   await server.write(utf8("b"));

@@ -1,6 +1,7 @@
 // Dispatches etcd API calls to one member, for both gRPC and the JSON gateway. Calls that can be rejected
 // without involving the member are rejected here. (v3rpc/interceptor.go)
 
+import type { JsonValue } from "@bufbuild/protobuf";
 import { ETCD_ERRORS, type EtcdError, isEtcdError, otherError } from "#core/base/etcd_error.ts";
 import type { Credentials } from "#core/member/auth/requests.ts";
 import type { DecodedRequest, EtcdMethod, PasswordRequest } from "#core/etcd/api/unary_method.ts";
@@ -15,7 +16,8 @@ import {
 } from "#core/etcd/api/stream_services.ts";
 import { refusalAtLearner } from "#core/etcd/api/services.ts";
 import { isQuorumQuery } from "#core/member/clients/request_kinds.ts";
-import type { MemberDriver } from "#core/member/driver.ts";
+import type { MemberAnswer } from "#core/etcd/api/answers.ts";
+import type { MemberDriver, OnResponse } from "#core/member/driver.ts";
 import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import type { Member } from "#core/member/member.ts";
 import type { ReleaseName } from "#core/member/release.ts";
@@ -42,6 +44,8 @@ const STREAM_ACTIVITIES: ReadonlyMap<string, Activity> = new Map([
 ]);
 
 export type UnaryAnswer = WireResponse | EtcdError | Malformed;
+
+type OnAnswer = (answer: UnaryAnswer) => void;
 
 export class ApiHost {
   readonly driver: MemberDriver;
@@ -103,12 +107,9 @@ export class ApiHost {
     const credentials = this.#verified(clientHeaders.credentials);
     if ("password" in request) return this.#passwords.request(request, credentials, onAnswer);
     const port = clientHeaders.isViewer ? this.#port : this.#notedPort;
-    const send = () => {
-      const requestId = port.request(request, onAnswer, credentials);
-      return () => port.cancel(requestId);
-    };
     // Deno reports sockets in no fixed order, so a peer that has just crashed could still count as connected.
-    return isQuorumQuery(request) ? sendAfterIo(send) : send();
+    if (isQuorumQuery(request)) return sendAfterIo(() => send(port, request, onAnswer, credentials));
+    return send(port, request, onAnswer, credentials);
   }
 
   /**
@@ -122,39 +123,26 @@ export class ApiHost {
     method: EtcdMethod,
     read: DecodedRequest | Steps<DecodedRequest>,
     clientHeaders: ClientHeaders,
-    onAnswer: (answer: UnaryAnswer) => void,
+    onAnswer: OnAnswer,
   ): () => void {
-    // For long work, which continues after the caller has returned.
-    const fail = (error: unknown) => {
-      reportFailure(error);
-      onAnswer(otherError("internal error", "internal"));
-    };
-    if (!("kind" in read)) {
-      let cancel = decodeQueued(read, (decoded) => {
-        cancel = this.answer(method, decoded, clientHeaders, onAnswer);
-      }, fail);
-      return () => cancel();
-    }
-    const refuse = (refusal: EtcdError | Malformed) => {
-      onAnswer(refusal);
-      return () => {};
-    };
-    if (read.kind === "malformed") return refuse(read);
-    if (isEtcdError(read.request)) return refuse(read.request);
+    if (!("kind" in read)) return this.#answerOnceDecoded(method, read, clientHeaders, onAnswer);
+    if (read.kind === "malformed") return refuse(read, onAnswer);
+    if (isEtcdError(read.request)) return refuse(read.request, onAnswer);
     const refusal = this.#refusalOf(read.request, clientHeaders);
-    if (refusal !== null) return refuse(refusal);
-    return this.request(read.request, clientHeaders, (answer) => {
-      if (isEtcdError(answer)) return onAnswer(answer);
-      const respond = (large: LargeMessage | null) =>
-        onAnswer({
-          toBytes: () => method.writeResponse(answer),
-          toJson: () => method.writeResponseJson(answer),
-          large,
-        });
-      const large = method.largeResponse(answer);
-      if (large === null) respond(null);
-      else void runCooperatively(large).then(respond, fail);
-    });
+    if (refusal !== null) return refuse(refusal, onAnswer);
+    return this.request(read.request, clientHeaders, (answer) => respond(method, answer, onAnswer));
+  }
+
+  #answerOnceDecoded(
+    method: EtcdMethod,
+    read: Steps<DecodedRequest>,
+    clientHeaders: ClientHeaders,
+    onAnswer: OnAnswer,
+  ): () => void {
+    let cancel = decodeQueued(read, (decoded) => {
+      cancel = this.answer(method, decoded, clientHeaders, onAnswer);
+    }, failureOf(onAnswer));
+    return () => cancel();
   }
 
   /** The error for a request that is refused without asking the member, or null. */
@@ -193,6 +181,55 @@ export class ApiHost {
   #lacksLeader({ requireLeader }: ClientHeaders): boolean {
     return requireLeader && this.#member.leader === null;
   }
+}
+
+/** @returns the function that cancels the request. */
+function send(port: MemberPort, request: ClientRequest, onResponse: OnResponse, credentials: Credentials) {
+  const requestId = port.request(request, onResponse, credentials);
+  return () => port.cancel(requestId);
+}
+
+function refuse(refusal: EtcdError | Malformed, onAnswer: OnAnswer): () => void {
+  onAnswer(refusal);
+  return () => {};
+}
+
+function respond(method: EtcdMethod, answer: ClientResponse, onAnswer: OnAnswer): void {
+  if (isEtcdError(answer)) return onAnswer(answer);
+  const steps = method.largeResponse(answer);
+  if (steps === null) return onAnswer(new UnaryResponse(method, answer, null));
+  runCooperatively(steps).then(
+    (large) => onAnswer(new UnaryResponse(method, answer, large)),
+    failureOf(onAnswer),
+  );
+}
+
+class UnaryResponse implements WireResponse {
+  readonly large: LargeMessage | null;
+  readonly #method: EtcdMethod;
+  readonly #answer: MemberAnswer;
+
+  constructor(method: EtcdMethod, answer: MemberAnswer, large: LargeMessage | null) {
+    this.#method = method;
+    this.#answer = answer;
+    this.large = large;
+  }
+
+  toBytes(): Uint8Array {
+    return this.#method.writeResponse(this.#answer);
+  }
+
+  toJson(): JsonValue {
+    return this.#method.writeResponseJson(this.#answer);
+  }
+}
+
+/** For long work, which continues after its caller has returned. */
+function failureOf(onAnswer: OnAnswer): (error: unknown) => void {
+  return (error) => {
+    reportFailure(error);
+    onAnswer(otherError("internal error", "internal"));
+  };
 }
 
 /** @returns the function that cancels the request, whether or not it has been sent. */

@@ -1,18 +1,24 @@
 // Exposes the methods of core/etcd/api/services.ts and stream_services.ts to a member's gRPC server.
 
 import { ETCD_METHODS } from "#core/etcd/api/services.ts";
+import type { CallContext } from "#core/etcd/api/unary_method.ts";
 import { type ApiHost, clientHeadersOf } from "./api_host.ts";
 import type { UnaryMethod } from "../grpc/grpc_server.ts";
 import type { StreamHandler } from "../http2/server_connection.ts";
 import type { StreamMethod } from "../grpc/grpc_stream.ts";
 import type { HeaderMap } from "../http2/header_map.ts";
 
+const CONTEXT: CallContext = {
+  get unixSeconds() {
+    return Math.floor(Date.now() / 1000);
+  },
+};
+
 /** By path. Services that are not in the table are UNIMPLEMENTED. */
 export function etcdGrpcMethods(host: ApiHost): ReadonlyMap<string, UnaryMethod> {
   return new Map(
     [...ETCD_METHODS].map(([path, method]): [string, UnaryMethod] => [path, (bytes, reply, metadata) => {
-      const context = { unixSeconds: Math.floor(Date.now() / 1000) };
-      const read = method.readInSteps?.(bytes, context) ?? method.readRequest(bytes, context);
+      const read = method.readInSteps?.(bytes, CONTEXT) ?? method.readRequest(bytes, CONTEXT);
       return host.answer(method, read, clientHeadersOf(metadata, commonNameIn(metadata)), (answer) => {
         if (!("why" in answer)) return reply(answer);
         const message = `grpc: error unmarshalling request: ${answer.why}`;

@@ -12,7 +12,7 @@ import { runToEnd, type Steps } from "#core/base/steps.ts";
 import type { EtcdCall } from "#core/etcd/api/stream_services.ts";
 import { ETCD_METHODS } from "#core/etcd/api/services.ts";
 import type { EtcdMethod } from "#core/etcd/api/unary_method.ts";
-import { startDeadline } from "../grpc/deadline.ts";
+import { Deadline } from "../grpc/deadline.ts";
 import { gatewayTimeoutMs } from "../grpc/grpc_wire.ts";
 import type { EndCall } from "../grpc/grpc_call_counts.ts";
 import { parseJsonExactly } from "#core/member/wire/json_numbers.ts";
@@ -99,7 +99,8 @@ export class JsonGateway {
       if (Number.isNaN(timeoutMs)) return abort(malformed(`invalid grpc-timeout: ${timeout}`));
       // No timer is that short.
       if (timeoutMs < 1) return abort(DEADLINE_EXCEEDED);
-      response.once("close", startDeadline(timeoutMs, guarded<void>(() => abort(DEADLINE_EXCEEDED), fail)));
+      const deadline = new Deadline(timeoutMs, guarded<void>(() => abort(DEADLINE_EXCEEDED), fail));
+      response.once("close", () => deadline.cancel());
     }
     const start = () => {
       if (response.writableEnded) return;

@@ -4,6 +4,7 @@ import { type EtcdError, otherError } from "#core/base/etcd_error.ts";
 import { errorText } from "#core/base/refusal.ts";
 import type { WireCall } from "#core/etcd/ctl/grpc_calls.ts";
 import { DEADLINE } from "#core/etcd/ctl/step.ts";
+import { later } from "../net/later.ts";
 import { type GrpcCall, type GrpcChannel, REQUIRE_LEADER } from "./grpc_channel.ts";
 import type { Header } from "../http2/header_map.ts";
 
@@ -11,14 +12,15 @@ import type { Header } from "../http2/header_map.ts";
 export type Received<Answer> = { readonly kind: "answer"; readonly answer: Answer } | EtcdError;
 
 export const TIMED_OUT = otherError(DEADLINE, "deadlineExceeded");
-/** The longest delay that a timer takes. */
-export const WAIT_MS_MAX = 2 ** 31 - 1;
+/** A timer keeps its call in memory, also after the call has ended. */
+const TIMER_MS_MAX = 5_000;
 
 export class Responses<Answer> {
   readonly #call: GrpcCall;
   /** Callers handle a response synchronously, so this holds no more than one read from the socket. */
   readonly #queue: Received<Answer>[] = [];
   #wake = () => {};
+  #wakesAtMs = Infinity;
 
   constructor(
     channel: GrpcChannel,
@@ -42,11 +44,8 @@ export class Responses<Answer> {
   /** @param deadlineMs on the clock of `performance.now()`, which a change of the system's time does not move. */
   async next(deadlineMs: number): Promise<Received<Answer>> {
     while (this.#queue.length === 0 && performance.now() < deadlineMs) {
-      const { promise, resolve } = Promise.withResolvers<void>();
-      const timer = setTimeout(resolve, Math.max(0, Math.min(deadlineMs - performance.now(), WAIT_MS_MAX)));
-      this.#wake = resolve;
-      await promise;
-      clearTimeout(timer);
+      this.#wakeBy(deadlineMs);
+      await new Promise<void>((resolve) => this.#wake = resolve);
     }
     return this.#queue.shift() ?? TIMED_OUT;
   }
@@ -60,6 +59,16 @@ export class Responses<Answer> {
 
   cancel(): void {
     this.#call.cancel();
+  }
+
+  /** An earlier timer serves too, because `next` then waits again. */
+  #wakeBy(deadlineMs: number): void {
+    if (this.#wakesAtMs <= deadlineMs) return;
+    this.#wakesAtMs = deadlineMs;
+    later(Math.max(0, Math.min(deadlineMs - performance.now(), TIMER_MS_MAX)), () => {
+      this.#wakesAtMs = Infinity;
+      this.#wake();
+    });
   }
 
   #push(received: Received<Answer>): void {

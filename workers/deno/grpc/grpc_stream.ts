@@ -8,7 +8,7 @@ import { messagePieces } from "#core/member/wire/large_message.ts";
 import type { CallSink, OpenCall, WireResponse } from "#core/member/wire/rpc.ts";
 import { AWAITED_BYTES_MIN, SerialQueue } from "../net/serial_queue.ts";
 import { afterIo } from "../turns.ts";
-import { startDeadline } from "./deadline.ts";
+import { Deadline } from "./deadline.ts";
 import {
   ANSWER_HEADERS,
   ANSWER_TRAILERS,
@@ -39,7 +39,7 @@ const BURST_COUNT = UNACKED_EVENTS_MAX;
 export class GrpcStream implements StreamListener, CallSink {
   readonly #parts: CallParts;
   readonly #takesMany: boolean;
-  readonly #cancelDeadline: (() => void) | null = null;
+  readonly #deadline: Deadline | null = null;
   #call: OpenCall | null = null;
   readonly #received = new FrameReader();
   #messageCount = 0;
@@ -63,7 +63,7 @@ export class GrpcStream implements StreamListener, CallSink {
     this.#call = opened;
     const deadlineMs = timeoutMs(parts.headers.get("grpc-timeout"));
     if (deadlineMs === null) return;
-    this.#cancelDeadline = startDeadline(
+    this.#deadline = new Deadline(
       deadlineMs,
       () => this.#abort("deadlineExceeded", "context deadline exceeded"),
     );
@@ -252,7 +252,7 @@ export class GrpcStream implements StreamListener, CallSink {
   #finish(code: GrpcCode): void {
     this.#isOver = true;
     this.#received.clear();
-    this.#cancelDeadline?.();
+    this.#deadline?.cancel();
     this.#parts.onDone(code);
   }
 }

@@ -1,9 +1,10 @@
 // The gRPC format on an HTTP/2 stream, for all kinds of calls: messages after a five-byte header, and the
 // status in the trailers. (github.com/grpc/grpc, doc/PROTOCOL-HTTP2.md)
 
-import { Buffer } from "node:buffer";
 import { readUint32, writeUint32 } from "#core/base/big_endian.ts";
+import { concatBytes, utf8 } from "#core/base/bytes.ts";
 import { type EtcdError, GRPC_CODE_NUMBER, type GrpcCode } from "#core/base/etcd_error.ts";
+import { OUTGOING } from "../http2/frames.ts";
 import { hpackEncode } from "../http2/hpack.ts";
 import type { ServerStream } from "../http2/server_connection.ts";
 import type { Header, HeaderMap } from "../http2/header_map.ts";
@@ -47,8 +48,7 @@ export function callHeaders(
 
 /** A message with its header. */
 export function frameOf(message: Uint8Array): Uint8Array {
-  const frame = Buffer.allocUnsafe(FRAME_HEADER_BYTES + message.length);
-  frame[0] = 0;
+  const frame = OUTGOING.room(FRAME_HEADER_BYTES + message.length);
   writeUint32(frame, 1, message.length);
   frame.set(message, FRAME_HEADER_BYTES);
   return frame;
@@ -56,8 +56,8 @@ export function frameOf(message: Uint8Array): Uint8Array {
 
 /** The header of a message of this size. */
 export function frameHeader(messageBytes: number): Uint8Array {
-  const header = Buffer.alloc(FRAME_HEADER_BYTES);
-  header.writeUInt32BE(messageBytes, 1);
+  const header = new Uint8Array(FRAME_HEADER_BYTES);
+  writeUint32(header, 1, messageBytes);
   return header;
 }
 
@@ -101,12 +101,12 @@ export class FrameReader {
   next(messageBytesMax: number): Uint8Array | number | null {
     if (this.#bytes < FRAME_HEADER_BYTES) return null;
     const first = this.#chunks[0]!;
-    const head = first.length >= FRAME_HEADER_BYTES ? first : Buffer.concat(this.#chunks);
+    const head = first.length >= FRAME_HEADER_BYTES ? first : concatBytes(this.#chunks);
     const messageBytes = readUint32(head, 1);
     if (messageBytes > messageBytesMax) return messageBytes;
     const frameBytes = FRAME_HEADER_BYTES + messageBytes;
     if (this.#bytes < frameBytes) return null;
-    const all = this.#chunks.length === 1 ? first : Buffer.concat(this.#chunks);
+    const all = this.#chunks.length === 1 ? first : concatBytes(this.#chunks);
     this.#chunks = all.length === frameBytes ? [] : [all.subarray(frameBytes)];
     this.#bytes -= frameBytes;
     return all.length === frameBytes ? all : all.subarray(0, frameBytes);
@@ -126,8 +126,15 @@ const TIMEOUT_MS_MAX = 2_147_483_647;
 
 /** grpc-timeout has up to eight digits and a unit. Null when it is missing or invalid. */
 export function timeoutMs(header: string | undefined): number | null {
-  if (header === undefined || !/^\d{1,8}[HMSmun]$/.test(header)) return null;
-  return Math.min(TIMEOUT_MS_MAX, parseInt(header) * UNIT_MS[header.at(-1)!]!);
+  if (header === undefined || header.length < 2 || header.length > 9) return null;
+  let count = 0;
+  for (let at = 0; at < header.length - 1; at++) {
+    const digit = header.charCodeAt(at) - 0x30;
+    if (digit < 0 || digit > 9) return null;
+    count = 10 * count + digit;
+  }
+  const unitMs = UNIT_MS[header[header.length - 1]!];
+  return unitMs === undefined ? null : Math.min(TIMEOUT_MS_MAX, count * unitMs);
 }
 
 /**
@@ -144,7 +151,7 @@ export function gatewayTimeoutMs(header = ""): number | null {
 /** grpc-message: printable ASCII is unchanged. Everything else, and "%", is percent-encoded UTF-8. */
 function percentEncode(message: string): string {
   let text = "";
-  for (const byte of Buffer.from(message, "utf8")) {
+  for (const byte of utf8(message)) {
     const plain = byte >= 0x20 && byte <= 0x7e && byte !== 0x25;
     text += plain ? String.fromCharCode(byte) : "%" + byte.toString(16).toUpperCase().padStart(2, "0");
   }

@@ -2,6 +2,7 @@
 // not answer any more.
 
 import { readUint32 } from "#core/base/big_endian.ts";
+import { later } from "../net/later.ts";
 import { Http2Connection, type Transport } from "./connection.ts";
 import { CODE, ConnectionFault, frame, PREFACE, TYPE } from "./frames.ts";
 import { Http2Stream } from "./stream.ts";
@@ -36,7 +37,6 @@ export class ClientConnection extends Http2Connection<ClientStream, Transport> {
   #nextStreamId = 1;
   /** No stream may be opened any more, because the server or this side is closing. */
   #leaving = false;
-  readonly #livenessTimer: ReturnType<typeof setInterval> | undefined;
   /** Seconds since the last data, or since the first stream was opened. */
   #idleSeconds = 0;
   #pingedSecondsAgo = PING_SECONDS_MIN;
@@ -44,7 +44,7 @@ export class ClientConnection extends Http2Connection<ClientStream, Transport> {
   /** @param onClosed is called once, after all streams have ended. */
   constructor(socket: Transport, onClosed: () => void, { checksLiveness = true } = {}) {
     super(socket, WINDOWS);
-    if (checksLiveness) this.#livenessTimer = setInterval(() => this.#checkLiveness(), 1_000);
+    if (checksLiveness) this.#checkEverySecond();
     this.#onClosed = onClosed;
     socket.on("data", (chunk: Uint8Array) => {
       if (this.closed) return;
@@ -111,6 +111,14 @@ export class ClientConnection extends Http2Connection<ClientStream, Transport> {
     }
   }
 
+  #checkEverySecond(): void {
+    later(1_000, () => {
+      if (this.closed) return;
+      this.#checkLiveness();
+      this.#checkEverySecond();
+    });
+  }
+
   /** A hanging process or a lost network leaves the connection open, so only missing data shows it. */
   #checkLiveness(): void {
     this.#pingedSecondsAgo += 1;
@@ -158,7 +166,6 @@ export class ClientConnection extends Http2Connection<ClientStream, Transport> {
   #end(why: string): void {
     if (this.closed) return;
     this.closed = true;
-    clearInterval(this.#livenessTimer);
     for (const stream of [...this.streams.values()]) stream.break(why, false);
     this.#wake();
     this.#onClosed();

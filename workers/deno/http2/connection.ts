@@ -5,8 +5,8 @@
 // client closes a busy connection (denoland/deno#36788). This implementation is also several times cheaper
 // per call, because all frames of one turn of the event loop are sent in one write.
 
-import { Buffer } from "node:buffer";
 import { readUint32 } from "#core/base/big_endian.ts";
+import { concatBytes } from "#core/base/bytes.ts";
 import { InFlightMap } from "#core/base/in_flight_map.ts";
 import { afterIo } from "../turns.ts";
 import {
@@ -28,6 +28,7 @@ import {
   WINDOW_BYTES_MAX,
 } from "./frames.ts";
 import { HEADER_LIST_BYTES_MAX, HpackDecoder, NO_TABLE, TABLE_BYTES_MAX } from "./hpack.ts";
+import { PingAck } from "./ping_ack.ts";
 import type { Http2Stream, StreamCarrier, Windows } from "./stream.ts";
 import type { HeaderMap } from "./header_map.ts";
 
@@ -35,8 +36,6 @@ import type { HeaderMap } from "./header_map.ts";
 export const TURN_MS_MAX = 2;
 /** The clock is checked once per this many frames. */
 export const FRAMES_PER_CLOCK_CHECK = 16;
-/** Longest time that the acknowledgement of a ping waits for other frames. */
-const PING_WAIT_MS = 25;
 const SETTINGS_ACK = frame(TYPE.settings, FLAG.ack, 0, new Uint8Array(0));
 
 /** What a connection needs of its socket. */
@@ -73,8 +72,7 @@ export abstract class Http2Connection<Stream extends Http2Stream, Socket extends
   #mustAnnounceTableSize = false;
   #outgoing: (Http2Frame | Uint8Array)[] = [];
   #flushQueued = false;
-  #pingAck: Uint8Array | null = null;
-  #pingTimer: ReturnType<typeof setTimeout> | null = null;
+  readonly #pingAck = new PingAck((ack) => this.endOnFault(() => this.owe(ack)));
 
   constructor(socket: Socket, windows: Windows) {
     this.socket = socket;
@@ -113,7 +111,7 @@ export abstract class Http2Connection<Stream extends Http2Stream, Socket extends
   }
 
   writeHeaders(flags: number, streamId: number, block: Uint8Array): void {
-    const whole = this.#mustAnnounceTableSize ? Buffer.concat([NO_TABLE, block]) : block;
+    const whole = this.#mustAnnounceTableSize ? concatBytes([NO_TABLE, block]) : block;
     this.#mustAnnounceTableSize = false;
     for (const part of headerFrames(flags, streamId, whole)) this.write(part);
   }
@@ -212,7 +210,7 @@ export abstract class Http2Connection<Stream extends Http2Stream, Socket extends
         return this.#onSettings(received);
       case TYPE.ping:
         expectLength(payload, 8);
-        if ((flags & FLAG.ack) === 0) this.#onPing(payload);
+        if ((flags & FLAG.ack) === 0) this.#pingAck.onPing(payload);
         return;
       case TYPE.windowUpdate:
         return this.#onWindowUpdate(streamId, payload);
@@ -224,26 +222,6 @@ export abstract class Http2Connection<Stream extends Http2Stream, Socket extends
       default:
         return;
     }
-  }
-
-  /**
-   * grpc-go sends a ping after every response, to estimate the bandwidth. Sent with the next response, the
-   * acknowledgement saves both sides a system call for each request.
-   */
-  #onPing(payload: Uint8Array): void {
-    this.#sendPingAck();
-    this.#pingAck = frame(TYPE.ping, FLAG.ack, 0, payload);
-    // The timer is not cancelled when the ack is sent early, which is cheaper than one timer per ping.
-    this.#pingTimer ??= setTimeout(() => {
-      this.#pingTimer = null;
-      this.#sendPingAck();
-    }, PING_WAIT_MS);
-  }
-
-  #sendPingAck(): void {
-    const ack = this.#pingAck;
-    this.#pingAck = null;
-    if (ack !== null) this.endOnFault(() => this.owe(ack));
   }
 
   #onData(received: Http2Frame): void {
@@ -274,7 +252,7 @@ export abstract class Http2Connection<Stream extends Http2Stream, Socket extends
     }
     if ((flags & FLAG.endHeaders) === 0) return;
     this.#openBlock = null;
-    this.#onBlock(block.streamId, Buffer.concat(block.parts), block.endStream);
+    this.#onBlock(block.streamId, concatBytes(block.parts), block.endStream);
   }
 
   #onBlock(streamId: number, block: Uint8Array, endStream: boolean): void {
@@ -347,8 +325,7 @@ export abstract class Http2Connection<Stream extends Http2Stream, Socket extends
   protected flush(): void {
     this.#flushQueued = false;
     if (this.closed || this.#outgoing.length === 0) return;
-    if (this.#pingAck !== null) this.#outgoing.push(this.#pingAck);
-    this.#pingAck = null;
+    this.#pingAck.addTo(this.#outgoing);
     const bytes = joinFrames(this.#outgoing);
     this.#outgoing = [];
     this.socket.write(bytes);

@@ -3,19 +3,22 @@
 //   0        3      4       5             9
 //   | length | type | flags | stream (31) | payload …
 
-import { Buffer } from "node:buffer";
-import { copyInto } from "#core/base/bytes.ts";
+import { concatBytes, copyInto, utf8 } from "#core/base/bytes.ts";
 import { readUint32, writeUint32 } from "#core/base/big_endian.ts";
+import { SharedBuffer } from "#core/base/shared_buffer.ts";
 
 export const FRAME_HEADER_BYTES = 9;
 /** The first bytes of every client. */
-export const PREFACE: Uint8Array = Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
+export const PREFACE: Uint8Array = utf8("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
 /** Largest payload that either side may send by default. Flotilla never allows more. */
 export const PAYLOAD_BYTES_MAX = 16_384;
 const FRAME_BYTES_MAX = FRAME_HEADER_BYTES + PAYLOAD_BYTES_MAX;
 /** The window before any update or setting. */
 export const INITIAL_WINDOW_BYTES = 65_535;
 export const WINDOW_BYTES_MAX = 2 ** 31 - 1;
+
+/** For bytes on their way to a socket. Its buffers are small, because a client that does not read holds them. */
+export const OUTGOING = new SharedBuffer(8 * 1024);
 
 export const TYPE = {
   data: 0,
@@ -74,13 +77,17 @@ export function frame(type: number, flags: number, streamId: number, payload: Ui
   return joinFrames([{ type, flags, streamId, payload }]);
 }
 
-/** Serializes frames and raw bytes into one buffer, because allocating costs more than copying. */
-export function joinFrames(parts: readonly (Http2Frame | Uint8Array)[]): Uint8Array {
+export function sizeOfFrames(parts: readonly (Http2Frame | Uint8Array)[]): number {
   let sizeBytes = 0;
   for (const part of parts) {
     sizeBytes += "payload" in part ? FRAME_HEADER_BYTES + part.payload.length : part.length;
   }
-  const bytes = Buffer.allocUnsafe(sizeBytes);
+  return sizeBytes;
+}
+
+/** Serializes frames and raw bytes into one buffer, because allocating costs more than copying. */
+export function joinFrames(parts: readonly (Http2Frame | Uint8Array)[]): Uint8Array {
+  const bytes = OUTGOING.room(sizeOfFrames(parts));
   let at = 0;
   for (const part of parts) {
     if ("payload" in part) {
@@ -113,16 +120,16 @@ export function headerFrames(flags: number, streamId: number, block: Uint8Array)
 
 /** A frame with a payload of 32-bit numbers: WINDOW_UPDATE, RST_STREAM, GOAWAY. */
 export function numberFrame(type: number, streamId: number, ...values: number[]): Uint8Array {
-  const payload = Buffer.allocUnsafe(4 * values.length);
-  values.forEach((value, i) => payload.writeUInt32BE(value, 4 * i));
+  const payload = OUTGOING.room(4 * values.length);
+  values.forEach((value, i) => writeUint32(payload, 4 * i, value));
   return frame(type, 0, streamId, payload);
 }
 
 export function settingsFrame(settings: readonly (readonly [id: number, value: number])[]): Uint8Array {
-  const payload = Buffer.allocUnsafe(6 * settings.length);
+  const payload = OUTGOING.room(6 * settings.length);
   settings.forEach(([id, value], i) => {
-    payload.writeUInt16BE(id, 6 * i);
-    payload.writeUInt32BE(value, 6 * i + 2);
+    payload.set([id >>> 8, id], 6 * i);
+    writeUint32(payload, 6 * i + 2, value);
   });
   return frame(TYPE.settings, 0, 0, payload);
 }
@@ -156,7 +163,7 @@ export class FrameSplitter {
     while (this.#rest !== null) {
       const missingBytes = knownBytes(this.#rest, 0) - this.#rest.length;
       const part = chunk.subarray(at, at + missingBytes);
-      const whole = this.#rest = Buffer.concat([this.#rest, part]);
+      const whole = this.#rest = concatBytes([this.#rest, part]);
       if (part.length < missingBytes) return frames;
       at += missingBytes;
       const sizeBytes = knownBytes(whole, 0);

@@ -178,7 +178,7 @@ class BlockReader {
 
   /** An integer that begins in the lowest `prefixBits` bits of the next byte. (§5.1) */
   integer(prefixBits: number): number | null {
-    const limit = 2 ** prefixBits - 1;
+    const limit = (1 << prefixBits) - 1;
     let value = (this.#block[this.#at++] ?? 0) & limit;
     if (value < limit) return value;
     for (let shift = 1; shift <= 2 ** 21; shift *= 128) {

@@ -1,29 +1,31 @@
-// A client's TCP connection on Deno's own sockets. node:net takes longer to load than the rest of `ctl get` takes
+// A client's TCP connection on Deno's own sockets. Node's modules take longer to load than the rest of `ctl get` takes
 // to run.
 
-import { EventEmitter } from "node:events";
-import { concatBytes } from "#core/base/bytes.ts";
+import { concatBytes, EMPTY_BYTES } from "#core/base/bytes.ts";
 import type { Endpoint } from "#core/etcd/flags/urls.ts";
+import { later } from "./later.ts";
 
 const READ_BYTES = 256 * 1024;
 
 /** Null when it fails or takes too long. */
 export async function dialPlain({ host, port }: Endpoint, timeoutMs: number): Promise<PlainSocket | null> {
   const dialing = new AbortController();
-  const timer = setTimeout(() => dialing.abort(), timeoutMs);
+  later(timeoutMs, () => dialing.abort());
   try {
     const connection = await Deno.connect({ hostname: host || "localhost", port, signal: dialing.signal });
     connection.setNoDelay(true);
     return new PlainSocket(connection);
   } catch {
     return null;
-  } finally {
-    clearTimeout(timer);
   }
 }
 
+type SocketEvent = "data" | "close" | "error";
+type Listener = (chunk: Uint8Array) => void;
+
 /** The part of Node's socket that an HTTP/2 client uses. It emits "data", and "close" once. */
-export class PlainSocket extends EventEmitter {
+export class PlainSocket {
+  readonly #listeners = { data: [], close: [], error: [] } as Record<SocketEvent, Listener[]>;
   readonly #connection: Deno.TcpConn;
   /** Bounded by the caller, which sends no more than the server's window. */
   #unsent: Uint8Array[] = [];
@@ -32,9 +34,12 @@ export class PlainSocket extends EventEmitter {
   #isClosed = false;
 
   constructor(connection: Deno.TcpConn) {
-    super();
     this.#connection = connection;
     void this.#readAll();
+  }
+
+  on(event: SocketEvent, listener: Listener): void {
+    this.#listeners[event].push(listener);
   }
 
   write(bytes: Uint8Array): void {
@@ -63,11 +68,15 @@ export class PlainSocket extends EventEmitter {
     for (;;) {
       const count = await this.#connection.read(buffer).catch(() => null);
       if (count === null || this.#isClosed) break;
-      this.emit("data", buffer.slice(0, count));
+      this.#emit("data", buffer.slice(0, count));
       await this.#paused?.promise;
     }
     this.destroy();
-    this.emit("close");
+    this.#emit("close", EMPTY_BYTES);
+  }
+
+  #emit(event: SocketEvent, chunk: Uint8Array): void {
+    for (const listener of this.#listeners[event]) listener(chunk);
   }
 
   async #writeAll(): Promise<void> {

@@ -2,7 +2,7 @@
 // the package, the message). --logger=zap writes one JSON object for each line. --log-outputs sets the
 // outputs.
 
-import { Buffer } from "node:buffer";
+import { utf8 } from "#core/base/bytes.ts";
 import type { LogLevel } from "#core/etcd/flags/flags.ts";
 import type { Language } from "#core/base/language.ts";
 import { terminalText } from "#core/base/plain_text.ts";
@@ -225,7 +225,7 @@ function columnCount(): number {
 
 function writeTo(output: LogOutput, line: string, isBold = false): void {
   const text = terminalText(line.replaceAll(/[\r\n]+/g, " "));
-  const bytes = Buffer.from(isBold ? `\x1b[1m${text}\x1b[0m\n` : `${text}\n`);
+  const bytes = utf8(isBold ? `\x1b[1m${text}\x1b[0m\n` : `${text}\n`);
   try {
     for (let at = 0; at < bytes.length;) at += output.writeSync(bytes.subarray(at));
   } catch {

@@ -1,7 +1,7 @@
 // Reads a file that a user named. A wrong one may be huge, or endless like /dev/zero, so its size and its
 // first bytes are looked at before the rest.
 
-import { Buffer } from "node:buffer";
+import { concatBytes } from "#core/base/bytes.ts";
 import { fileText } from "#core/base/file_text.ts";
 import { readLargeFile } from "../disk/read_large_file.ts";
 
@@ -46,7 +46,7 @@ export function readLimited(
   if (expected.mayStartWith?.(parts[0]!) === false) return parts[0]!;
   if (info?.isFile && info.size > MIB && info.size <= expected.bytesMax) return readLargeFile(path);
   for (let total = parts[0]!.length; Math.max(total, info?.size ?? 0) <= expected.bytesMax;) {
-    if (parts.at(-1)!.length < MIB) return new Uint8Array(Buffer.concat(parts));
+    if (parts.at(-1)!.length < MIB) return concatBytes(parts);
     parts.push(read(MIB));
     total += parts.at(-1)!.length;
   }

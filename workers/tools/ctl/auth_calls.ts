@@ -3,7 +3,7 @@
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import { headerOf, type MemberAnswer } from "#core/etcd/api/answers.ts";
 import { badArgs, type CtlCall, printAs } from "#core/etcd/ctl/call.ts";
-import { type GoJson, goJson } from "#core/etcd/ctl/go_text.ts";
+import { type GoJson, goJson } from "#core/etcd/ctl/go_json.ts";
 import type { WireCall } from "#core/etcd/ctl/grpc_calls.ts";
 import { headerJson, headerLines } from "#core/etcd/ctl/printing.ts";
 import { CtlFailure, EXIT } from "#core/etcd/ctl/step.ts";

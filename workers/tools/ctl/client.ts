@@ -1,7 +1,6 @@
 // Sends the requests of `ctl` as etcd's client does: it waits for any endpoint to answer, logs in, and repeats
 // only what is safe to repeat. (clientv3: retry.go)
 
-import { setTimeout as sleep } from "node:timers/promises";
 import { ETCD_ERRORS, type EtcdError, GRPC_CODE_NAME } from "#core/base/etcd_error.ts";
 import { resultOf } from "#core/etcd/api/answers.ts";
 import { callOf, loginCall, type WireCall } from "#core/etcd/ctl/grpc_calls.ts";
@@ -13,6 +12,7 @@ import { readEndpoints } from "../../deno/process/subcommand.ts";
 import { HINTS } from "./hint_sentences.ts";
 import { Responses, TIMED_OUT } from "../../deno/client/responses.ts";
 import type { Settings } from "./settings.ts";
+import { sleep } from "./sleep.ts";
 
 export const RETRY_MS = 200;
 /** A learner, or a member without a leader, is used only if no other answers within this time. */

@@ -1,7 +1,6 @@
 // `flotilla ctl`: the page's etcdctl (core/etcd/ctl) for members that listen on TCP. This file carries out the
 // steps that its commands yield.
 
-import { setTimeout as sleep } from "node:timers/promises";
 import { violated } from "#core/base/assert.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { type CtlCall, isSet } from "#core/etcd/ctl/call.ts";
@@ -16,7 +15,6 @@ import {
   type WatchUpdate,
 } from "#core/etcd/ctl/step.ts";
 import { CtlClient } from "./client.ts";
-import { WAIT_MS_MAX } from "../../deno/client/responses.ts";
 import { exactArguments, exactVariable } from "./exact_text.ts";
 import { ELECT_COMMAND, LOCK_COMMAND } from "./lock_commands.ts";
 import { ROLE_COMMANDS } from "./role_commands.ts";
@@ -24,6 +22,7 @@ import { settingsReader } from "./settings.ts";
 import { printLine, readInput, readLine } from "./standard_streams.ts";
 import { USER_COMMANDS } from "./user_commands.ts";
 import { watchUpdates } from "./watch.ts";
+import { sleep } from "./sleep.ts";
 
 const OWN_COMMANDS = [LOCK_COMMAND, ELECT_COMMAND, ...USER_COMMANDS, ...ROLE_COMMANDS];
 
@@ -78,7 +77,7 @@ function executorOf(call: CtlCall, client: () => CtlClient): Executor {
         if (step.prompt !== "" && isSet(call, "interactive")) printLine("out", step.prompt);
         return readLine();
       case "wait":
-        return await sleep(Math.min(step.ms, WAIT_MS_MAX), undefined);
+        return await sleep(step.ms);
       case "keepSnapshot":
         return await (await import("./snapshot_files.ts")).saveSnapshot(client(), step);
       case "snapshotFigures":

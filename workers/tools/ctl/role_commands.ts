@@ -2,7 +2,8 @@
 
 import { resultOf } from "#core/etcd/api/answers.ts";
 import { badArgs, bool, type CtlCall, isSet } from "#core/etcd/ctl/call.ts";
-import { quoted, unlessEmpty } from "#core/etcd/ctl/go_text.ts";
+import { unlessEmpty } from "#core/etcd/ctl/go_json.ts";
+import { quoted } from "#core/etcd/ctl/go_text.ts";
 import { wireCall } from "#core/etcd/ctl/grpc_calls.ts";
 import { done } from "#core/etcd/ctl/grpc_results.ts";
 import { keySpan } from "#core/etcd/ctl/kv_commands.ts";

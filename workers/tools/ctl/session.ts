@@ -1,16 +1,15 @@
 // A lease that is renewed for as long as the command runs, and the recipes for locks and elections that use
 // it. Like etcdctl, `ctl` runs them itself instead of calling a member's Lock service, so they outlive a member.
 
-import { setTimeout as sleep } from "node:timers/promises";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import { type MemberAnswer, resultOf } from "#core/etcd/api/answers.ts";
 import type { Recipe, RecipeEvents, RecipeInput } from "#core/etcd/api/recipe.ts";
 import { CtlFailure, EXIT, type WatchUpdate } from "#core/etcd/ctl/step.ts";
 import type { ClientRequest } from "#core/member/io.ts";
 import type { LeaseId } from "#core/member/kv/requests.ts";
-import { WAIT_MS_MAX } from "../../deno/client/responses.ts";
 import { type CtlClient, RETRY_MS } from "./client.ts";
 import { watchUpdates } from "./watch.ts";
+import { sleep } from "./sleep.ts";
 
 /** etcd's client renews a lease three times within its time to live. */
 const RENEWALS_PER_LIFE = 3;
@@ -69,12 +68,11 @@ export class Session {
     id: LeaseId,
     { askedMs, lifeMs }: { askedMs: number; readonly lifeMs: number },
   ): Promise<void> {
-    const wait = (ms: number) => sleep(Math.max(0, Math.min(ms, WAIT_MS_MAX)), null);
     for (let pauseMs = lifeMs / RENEWALS_PER_LIFE; performance.now() < askedMs + lifeMs;) {
-      await wait(pauseMs);
+      await sleep(pauseMs);
       const nowMs = performance.now();
       const renewal = this.ask({ kind: "leaseKeepAlive", id, requireLeader: true }).catch(() => null);
-      const answer = await Promise.race([renewal, wait(askedMs + lifeMs - nowMs)]);
+      const answer = await Promise.race([renewal, sleep(askedMs + lifeMs - nowMs)]);
       if (answer !== null && resultOf(answer, "leaseKeepAlive").ttl <= 0) return;
       if (answer !== null) askedMs = nowMs;
       pauseMs = answer === null ? RETRY_MS : lifeMs / RENEWALS_PER_LIFE;

@@ -3,7 +3,7 @@
 import { ETCD_ERRORS, isEtcdError } from "#core/base/etcd_error.ts";
 import { resultOf } from "#core/etcd/api/answers.ts";
 import { badArgs, bool, type CtlCall, isSet, text } from "#core/etcd/ctl/call.ts";
-import { unlessEmpty } from "#core/etcd/ctl/go_text.ts";
+import { unlessEmpty } from "#core/etcd/ctl/go_json.ts";
 import { wireCall } from "#core/etcd/ctl/grpc_calls.ts";
 import { done } from "#core/etcd/ctl/grpc_results.ts";
 import { CtlFailure, EXIT } from "#core/etcd/ctl/step.ts";

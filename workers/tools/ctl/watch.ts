@@ -1,11 +1,11 @@
 // A watch that outlives its member: it resumes at any endpoint, after the last event that it has seen.
 
-import { setTimeout as sleep } from "node:timers/promises";
 import { resultOf } from "#core/etcd/api/answers.ts";
 import { watchCall } from "#core/etcd/ctl/grpc_calls.ts";
 import type { WatchUpdate } from "#core/etcd/ctl/step.ts";
 import type { WatchCreate } from "#core/member/io.ts";
 import { asClientError, type CtlClient, RETRY_MS } from "./client.ts";
+import { sleep } from "./sleep.ts";
 
 export async function* watchUpdates(
   client: CtlClient,

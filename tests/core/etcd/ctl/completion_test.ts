@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { complete } from "#core/etcd/ctl/mod.ts";
-import { duration, goJson, humanBytes, quoted } from "#core/etcd/ctl/go_text.ts";
+import { goJson } from "#core/etcd/ctl/go_json.ts";
+import { duration, humanBytes, quoted } from "#core/etcd/ctl/go_text.ts";
 import { drawTable } from "#core/etcd/ctl/table.ts";
 
 const WORLD = {
