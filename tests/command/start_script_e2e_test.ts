@@ -20,6 +20,8 @@ const COMMAND = `import { step } from "#core/step.ts";
     command: FLOTILLA_COMMAND,
     permissions: asked.map((one) => Deno.permissions.querySync(one).state),
     pid: Deno.pid,
+    ppid: Deno.ppid,
+    wasLaunched: Deno.env.has("FLOTILLA_ORPHAN_SIGNAL"),
   }));
   Deno.exit(7);`;
 
@@ -42,10 +44,10 @@ class Clone extends BundledProject {
     }
   }
 
-  async ctl({ program = "./flotilla", cwd = this.root, args = ["get", "a b", ""] } = {}) {
+  async ctl({ program = "./flotilla", cwd = this.root, before = [], args = ["get", "a b", ""] } = {}) {
     const env = { PATH: `${this.root}/tools`, DENO: Deno.execPath() };
     const options = {
-      args: ["ctl", ...args],
+      args: [...before, "ctl", ...args],
       cwd,
       env,
       stdin: "piped",
@@ -56,14 +58,15 @@ class Clone extends BundledProject {
     // A command that is refused reads no input.
     await ReadableStream.from([Uint8Array.of(65)]).pipeTo(child.stdin).catch(() => {});
     const { code, stdout } = await child.output();
-    const { pid, ...seen } = JSON.parse(new TextDecoder().decode(stdout) || "{}");
-    return { isDirect: pid === child.pid, seen: { ...seen, code } };
+    const { pid, ppid, wasLaunched, ...seen } = JSON.parse(new TextDecoder().decode(stdout) || "{}");
+    const isSame = pid === child.pid;
+    return { isDirect: isSame && !wasLaunched, isSame, isChild: ppid === child.pid, seen: { ...seen, code } };
   }
 
   /** Runs the command once a bundle can be stored, which is after the second of the last change. */
-  async settle() {
+  async settle(options = {}) {
     await delay(1_050 - Date.now() % 1_000);
-    return await this.ctl();
+    return await this.ctl(options);
   }
 
   git(...args: string[]): void {
@@ -85,9 +88,9 @@ toolTest(["node"], "a bundled command replaces the shell, and starts as under th
   const withoutNode = await clone.ctl();
 
   assert.deepEqual([launched.isDirect, launched.seen.input, launched.seen.code], [false, "A", 7]);
-  assert.deepEqual(direct, { ...launched, isDirect: true });
+  assert.deepEqual([direct.isDirect, direct.seen], [true, launched.seen]);
   assert.deepEqual(withoutNode, direct);
-  assert.deepEqual([linked.isDirect, long.isDirect], [true, false]);
+  assert.deepEqual([linked.isDirect, launched.isSame, long.isSame], [true, true, false]);
   assert.deepEqual({ ...linked.seen, args: ["lock"] }, long.seen);
 });
 
@@ -130,4 +133,28 @@ toolTest(["node", "git"], "after any change, the next command runs the new code"
   await clone.entry("ctl");
   assert.equal((await clone.ctl()).seen.code, 1);
   assert(existsSync(`${clone.root}/installed`));
+});
+
+toolTest(["node"], "deno task ctl uses the start script too, and starts as under the launcher", async () => {
+  using clone = new Clone();
+  const { tasks } = JSON.parse(Deno.readTextFileSync(pathOf("deno.json")));
+  clone.write("deno.json", JSON.stringify({ tasks: { ctl: tasks.ctl } }));
+  Deno.symlinkSync(Deno.execPath(), `${clone.root}/tools/deno`);
+  const task = { program: Deno.execPath(), before: ["task", "-q"] };
+
+  const launched = await clone.settle(task);
+  const direct = await clone.ctl(task);
+  const long = await clone.ctl({ ...task, args: ["lock"] });
+  clone.write(STEP, stepOf("two"));
+  const edited = await clone.ctl(task);
+
+  assert.deepEqual([launched.seen.command, launched.seen.input, launched.seen.code], ["deno task", "A", 7]);
+  assert.deepEqual(direct.seen, launched.seen);
+  assert.deepEqual(edited.seen, { ...launched.seen, step: "two" });
+  assert.deepEqual([launched, direct, long, edited].map(({ isChild }) => isChild), [
+    false,
+    true,
+    false,
+    false,
+  ]);
 });

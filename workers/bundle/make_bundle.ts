@@ -2,7 +2,7 @@
 // traces.
 
 import { existsSync, readdirSync } from "node:fs";
-import { isAbsolute, relative } from "node:path";
+import { isAbsolute, relative, sep } from "node:path";
 import { type OutputAsset, type OutputChunk, rolldown } from "rolldown";
 import { commandNamed } from "../command/commands.js";
 import { DENO_RECORD, NPM_RECORD } from "../command/install/packages.js";
@@ -76,7 +76,9 @@ async function build(name: string): Promise<Bundle> {
     sourcemapExcludeSources: true,
   });
   const watchFiles = await bundler.watchFiles;
-  const modules = watchFiles.filter(isAbsolute).map((path) => relative(ROOT, path));
+  // The installer's record stands for the packages' files, which are hundreds.
+  const modules = watchFiles.filter(isAbsolute).map((path) => relative(ROOT, path))
+    .filter((path) => !path.startsWith(`node_modules${sep}`));
   return {
     files: new Map(output.map((file) => [file.fileName, contentOf(file)])),
     sources: [...modules, ...assetSources(assets), ...bundlerSources()],

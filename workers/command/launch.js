@@ -26,10 +26,10 @@ const PRELOAD = new URL("./preload.js", import.meta.url).href.replaceAll(",", "%
  * @returns {Promise<number>} the exit code
  */
 export async function launch(name, args, cwd) {
-  const becomesMember = name === "member" && canExec();
-  if (!becomesMember) handleJobControl(name, args);
+  const execs = !needsParent(name, args) && canExec();
+  if (!execs) handleJobControl(name, args);
   const program = prepare(name, args);
-  if (becomesMember) exec(program);
+  if (execs) exec(program);
   if (commandNamed(name).opensSite?.(args, isatty(1))) {
     const { refreshSite } = await import("./site/require_site.js");
     refreshSite();
@@ -82,6 +82,18 @@ export function prepare(name, args) {
 /** `deno task` keeps an inherited INIT_CWD, so that of our own task would mislead one that the child starts. */
 function forgetTaskFolder() {
   delete process.env.INIT_CWD;
+}
+
+/**
+ * Whether the launcher stays as the parent of this command, as it does under ./flotilla.
+ *
+ * @param {string} name
+ * @param {readonly string[]} args
+ */
+function needsParent(name, args) {
+  const matches = (/** @type {string} */ pattern) =>
+    args.some((word) => pattern.endsWith("*") ? word.startsWith(pattern.slice(0, -1)) : word === pattern);
+  return commandNamed(name).execsUnless?.some(matches) ?? true;
 }
 
 /** A task's launcher and npm's must stay, to notice the end of their parent. Windows has no exec. */

@@ -9,25 +9,30 @@ import process from "node:process";
 import { COMMANDS } from "../commands.js";
 import { quote } from "../flags/typed_command.js";
 import { isTask, pathOf } from "../project.js";
+import { openExec } from "./exec.js";
 
 const CLUSTER_NOTICE = "While this command is suspended, the members that it runs may not serve. " +
   "Type bg to resume it in the background, or fg to return to it.";
 
 /** @type {import("node:child_process").ChildProcess | undefined} */
 let watcher;
+let isHandled = false;
 
 /**
  * @param {string} name of the subcommand or task
  * @param {readonly string[]} args
+ * @param {boolean} [hasWatcher] one was started for this process before an exec
  */
-export function handleJobControl(name, args) {
+export function handleJobControl(name, args, hasWatcher = false) {
   const notice = COMMANDS[name]?.runsMembers?.(args) ? CLUSTER_NOTICE : "";
   const isNeeded = isTask || notice !== "";
-  if (!isNeeded || watcher !== undefined || process.platform === "win32") return;
+  if (!isNeeded || isHandled || process.platform === "win32") return;
+  isHandled = true;
   // The runner forwards its own copy of each signal, which may arrive only after `fg`.
   for (const signal of ["SIGTSTP", "SIGTTIN", "SIGTTOU"]) process.on(signal, () => {});
   // Deno drops those listeners while it shuts down, unless it is told to exit.
   if (isTask) process.on("beforeExit", () => process.exit());
+  if (hasWatcher) return;
   const script = pathOf("workers/command/signals/job_control.sh");
   watcher = spawn("/bin/sh", [script, String(process.pid), notice], { stdio: ["pipe", "ignore", "ignore"] });
   // A container may have no shell, and then has no job control either.
@@ -35,35 +40,16 @@ export function handleJobControl(name, args) {
 }
 
 /**
- * Replaces a task's launcher with a shell script, under the same job control. Deno has no exec, so this calls the C
- * library. It returns only where that is not possible, as on Windows.
+ * Replaces a task's launcher with a shell script, under the same job control. It returns only where that is not
+ * possible, as on Windows.
  *
  * @param {string} script
  */
 export async function execScript(script) {
-  const libc = watcher?.pid === undefined ? null : openLibc();
-  if (watcher === undefined || libc === null) return;
-  // exec closes this watcher's input, but not that of one which popen starts.
+  const exec = watcher?.pid === undefined ? null : openExec();
+  if (watcher === undefined || exec === null) return;
+  // exec would close this watcher's input, so another one takes its place.
   watcher.ref();
   if (watcher.kill("SIGKILL")) await once(watcher, "exit");
-  libc.popen(cString(`exec ${watcher.spawnargs.map(quote).join(" ")} >/dev/null 2>&1`), cString("w"));
-  const words = ["sh", "-c", `trap '' TSTP TTIN TTOU\n${script}`].map(cString);
-  const pointers = words.map((word) => Deno.UnsafePointer.value(Deno.UnsafePointer.of(word)));
-  libc.execv(cString("/bin/sh"), new BigUint64Array([...pointers, 0n]));
-}
-
-function openLibc() {
-  try {
-    return Deno.dlopen(process.platform === "darwin" ? "/usr/lib/libSystem.B.dylib" : "libc.so.6", {
-      popen: { parameters: ["buffer", "buffer"], result: "pointer" },
-      execv: { parameters: ["buffer", "buffer"], result: "i32" },
-    }).symbols;
-  } catch {
-    return null;
-  }
-}
-
-/** @param {string} text */
-function cString(text) {
-  return new TextEncoder().encode(`${text}\0`);
+  exec(watcher.spawnargs.map(quote).join(" "), ["-c", `trap '' TSTP TTIN TTOU\n${script}`]);
 }
