@@ -8,9 +8,11 @@ import { utf8 } from "#core/base/bytes.ts";
 import type { KvStore } from "#core/member/kv/kv_store.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
+import { isChosen } from "#workers/tools/bench/comparison.ts";
 import { sampleSnapshot } from "../snapshot/sample_snapshot.ts";
 import { closeAll, visit } from "../support/browser.ts";
 import { frameTimes, quantile, waitInPage } from "./frame_times.ts";
+import { measureLiveView } from "./live_view_costs.ts";
 import { stepTime } from "./stepped_time.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -19,15 +21,19 @@ const ROUND_COUNT = 5;
 const FRAMES_PER_SECOND = 60;
 const LONG_LOAD = { scale: 1 / 40, realMs: 25 * 60_000 };
 
-await medianOf("page, first visit to running members, ms", () => firstMembersMs());
-await idleFrames();
-await steppedLoad();
-await longestLiveFrame();
-await framesAfterLongLoad();
-await scrubbing();
-await measuringAll();
-await openingSnapshot();
-await medianOf("100 crashes of 9 members, ms", () => hundredCrashesMs());
+const CASES = {
+  visit: () => medianOf("page, first visit to running members, ms", () => firstMembersMs()),
+  idle: idleFrames,
+  stepped: steppedLoad,
+  longest: longestLiveFrame,
+  lecture: framesAfterLongLoad,
+  scrubbing,
+  sizing: measuringAll,
+  snapshot: openingSnapshot,
+  crashes: () => medianOf("100 crashes of 9 members, ms", () => hundredCrashesMs()),
+  attached: () => measureLiveView(report),
+};
+for (const [name, measure] of Object.entries(CASES)) if (isChosen(name)) await measure();
 await closeAll();
 
 /** From opening the page until running members are drawn. The intro then shows their election slowly. */
