@@ -102,9 +102,22 @@ export function failureMarginIn(facts: ClusterFacts): FailureMargin {
   if (isLostWithout([])) return { count: 0, vital: [] };
   const vital = up.filter((id) => isLostWithout([id]));
   if (vital.length > 0) return { count: 0, vital };
+  const groupsOf = areVotersAlike({ ...facts, troubles })
+    ? (size: number) => [up.slice(0, size)]
+    : (size: number) => choices(up, size);
   let count = 1;
-  while (count < up.length && !choices(up, count + 1).some(isLostWithout)) count += 1;
+  while (count < up.length && !groupsOf(count + 1).some(isLostWithout)) count += 1;
   return { count, vital };
+}
+
+/** Whether only the number of running voters decides: among connected ones, that with the newest log always wins. */
+function areVotersAlike({ members, config, cuts, troubles = [], isTextbook }: ClusterFacts): boolean {
+  const running = members.filter(({ isUp }) => isUp), configs = running.map((one) => one.config ?? config);
+  return cuts.length + troubles.length === 0 && !isTextbook &&
+    !running.some(({ hasFullDisk }) => hasFullDisk) &&
+    configs.every((one) =>
+      one?.votersOutgoing.length === 0 && one.voters.join() === configs[0]!.voters.join()
+    );
 }
 
 export function withStopped(facts: ClusterFacts, ids: readonly MemberId[]): ClusterFacts {

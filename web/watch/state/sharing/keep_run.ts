@@ -50,7 +50,7 @@ async function serialise(
   const { cluster } = lane, root = rootOf(lane).cluster;
   if (hasWrittenTooMuch(cluster.frame)) return "tooLong";
   if (cluster.textUntil) return await cluster.textUntil(atMs, isExact);
-  const file = simulatedPart(await cluster.branchAt(atMs), cluster.archive);
+  const file = simulatedPart(cluster.presentRun?.(atMs) ?? await cluster.branchAt(atMs), cluster.archive);
   if (root.textOfBranch) return await root.textOfBranch(file);
   // A run that continues from the end of an opened recording needs no new recording.
   const live = root.recording;

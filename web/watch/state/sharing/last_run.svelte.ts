@@ -13,7 +13,7 @@ import type { Page } from "#web/app/page.svelte.ts";
 /** Real milliseconds between two looks at the run. */
 const DELAY_MS = 200;
 /**
- * A save replays the run, which is slow. An action is saved as soon as a look finds no newer one. Any other change,
+ * A save serialises the whole run, and may replay it. An action is saved as soon as a look finds no newer one. Any other change,
  * and a script's stream of actions, waits this many times as long as the last save took.
  */
 const REST_FACTOR = 5;
