@@ -8,7 +8,7 @@ import { adviceEn } from "./advice/en.ts";
 import { list } from "#web/watch/text/situation_en.ts";
 import type { ClientHarm } from "#core/cluster/clients/client_harm.ts";
 
-const figure = (value: number) => value.toLocaleString("en");
+const figure = new Intl.NumberFormat("en").format;
 const counted = (count: number, one: string, many = `${one}s`) =>
   `${figure(count)} ${count === 1 ? one : many}`;
 const are = (names: readonly string[]) => `${names.join(", ")} ${names.length === 1 ? "is" : "are"}`;

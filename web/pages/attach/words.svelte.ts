@@ -5,6 +5,9 @@ import type { Settings } from "#web/app/settings.svelte.ts";
 import { attachEn, type AttachStrings } from "./en.ts";
 import { attachZh } from "./zh.ts";
 
+/** Both languages group digits alike. `toLocaleString` would make a formatter for each number. */
+const FIGURES = new Intl.NumberFormat("en");
+
 export const TEXTS = { en: attachEn, zh: attachZh } as const;
 
 export class Words {
@@ -20,7 +23,7 @@ export class Words {
   }
 
   figure(value: number): string {
-    return value.toLocaleString(this.#settings.language === "zh" ? "zh-CN" : "en");
+    return FIGURES.format(value);
   }
 
   /** Bytes in KiB or MiB, as etcd's own tools count. */

@@ -3,7 +3,7 @@
 import type { AttachStrings } from "./en.ts";
 import { adviceZh } from "./advice/zh.ts";
 
-const figure = (value: number) => value.toLocaleString("zh-CN");
+const figure = new Intl.NumberFormat("zh-CN").format;
 
 export const attachZh: AttachStrings = {
   title: "连接正在运行的集群",

@@ -19,6 +19,8 @@ const READ_COUNT_MAX = 40;
 const CHECK_COUNT_MAX = 20;
 /** A browser has six connections to a member. The trace, the watch and the polls of its status need three. */
 const AT_ONCE_MAX = 3;
+/** Answers are shown together, because each change lays out and paints the whole table. */
+const SHOW_EVERY_MS = 500;
 const KEYLESS_COUNT_MAX = 20;
 /** A long list of leases is read less often: one of 10,000 every five seconds. */
 const LIST_MS_PER_LEASE = 0.5;
@@ -44,6 +46,8 @@ export class LeaseList {
   ids: readonly HexId[] = $state.raw([]);
   /** The reason for a missing list, in etcd's words. */
   error: string | null = $state(null);
+  /** Answers that are not shown yet. Null stands for a failure. */
+  readonly #arrived = new Map<HexId, LeaseRead | null>();
   #listedAtMs = -Infinity;
   #lastChecked: HexId = "";
 
@@ -79,13 +83,21 @@ export class LeaseList {
     const readAtMs = (id: HexId) => reads.get(id)?.atMs ?? 0;
     const oldest = [...shown].sort((a, b) => readAtMs(a) - readAtMs(b)).slice(0, READ_COUNT_MAX);
     const waiting = [...new Set([selected ?? [], oldest, this.#nextToCheck(shown)].flat())];
+    let shownAtMs = Date.now();
     // A member without a leader holds these requests, so the first one goes alone.
     for (let count = 1; waiting.length > 0; count = AT_ONCE_MAX) {
       const batch = waiting.splice(0, count);
       const asked = batch.map((id) =>
         this.#readOne(gateway, { id, isOfRow: ofRows.has(id), isSelected: id === selected })
       );
-      if ((await Promise.all(asked)).includes(false)) return reads.clear();
+      if ((await Promise.all(asked)).includes(false)) {
+        this.#arrived.clear();
+        return reads.clear();
+      }
+      if (waiting.length === 0 || signal.aborted || Date.now() - shownAtMs > SHOW_EVERY_MS) {
+        this.#showArrived();
+        shownAtMs = Date.now();
+      }
       if (signal.aborted) return;
     }
     const hasNoKeys = ({ keyCount, grantedTtl }: LeaseRead) => keyCount === 0 && grantedTtl > 0;
@@ -93,6 +105,14 @@ export class LeaseList {
       .sort();
     const kept = new Set([...ofRows, ...this.keyless, selected]);
     for (const id of reads.keys()) if (!kept.has(id)) reads.delete(id);
+  }
+
+  #showArrived(): void {
+    for (const [id, read] of this.#arrived) {
+      if (read === null) this.reads.delete(id);
+      else this.reads.set(id, read);
+    }
+    this.#arrived.clear();
   }
 
   /** @returns false if the member cannot tell. */
@@ -107,11 +127,11 @@ export class LeaseList {
     if (isDenied && isOfRow && keys) return await this.#readOne(gateway, { id, isOfRow, isSelected: false });
     const left = asked.kind === "ok" ? readLeaseLeft(asked.value) : null;
     if (left === null) {
-      this.reads.delete(id);
+      this.#arrived.set(id, null);
       return isDenied;
     }
     const aliveAtMs = left.grantedTtl > 0 ? atMs : this.reads.get(id)?.aliveAtMs ?? 0;
-    this.reads.set(id, { ...left, keyCount: keys ? left.keyCount : null, atMs, aliveAtMs });
+    this.#arrived.set(id, { ...left, keyCount: keys ? left.keyCount : null, atMs, aliveAtMs });
     return true;
   }
 

@@ -110,6 +110,9 @@ function reasonOf({ lease }: KeyRow, goneAtMs: number): string {
 .rows {
   flex: 0 1 auto;
   min-height: 52px;
+  /* Painted apart from the stage, which changes in every frame. */
+  contain: paint;
+  will-change: transform;
 }
 table {
   table-layout: fixed;
