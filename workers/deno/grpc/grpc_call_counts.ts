@@ -29,9 +29,7 @@ export class GrpcCallCounts {
   }
 
   of(path: string): MethodCounts {
-    let counts = this.#methods.get(path);
-    if (counts === undefined) this.#methods.set(path, counts = new MethodCounts());
-    return counts;
+    return this.#methods.getOrInsertComputed(path, () => new MethodCounts());
   }
 
   begin(path: string): EndCall {

@@ -51,7 +51,7 @@ export function grpcHandler(options: GrpcServerOptions): StreamHandler {
   const { isLeaderless } = options;
   const unary = [...options.methods].map(([path, method]) => [path, asStream(method)] as const);
   const methods: ReadonlyMap<string, StreamMethod> = new Map([...unary, ...streams]);
-  const services = new Set([...methods.keys()].map((path) => path.split("/")[1]!));
+  const services = new Set(methods.keys().map((path) => path.split("/")[1]!));
   return (stream, headers) => {
     const contentType = headers.get("content-type") ?? "";
     if (headers.get(":method") !== "POST" || !GRPC_CONTENT_TYPE.test(contentType)) {

@@ -1,7 +1,7 @@
 // The grpc-proxy's cache for serializable reads, which may return old data. A write through this proxy
 // removes the answers for its range. (proxy/grpcproxy/cache)
 
-import { compareBytes, EMPTY_BYTES, toHex } from "#core/base/bytes.ts";
+import { compareBytes, EMPTY_BYTES } from "#core/base/bytes.ts";
 import type { GrpcAnswer } from "../grpc/grpc_server.ts";
 import { forEachPart } from "./namespace.ts";
 import type { KeyRange } from "#core/member/kv/txn.ts";
@@ -21,7 +21,7 @@ export class RangeCache {
   readonly #loading = new Set<Asked>();
 
   get(request: Uint8Array): GrpcAnswer | null {
-    const key = toHex(request);
+    const key = request.toHex();
     const found = this.#answers.get(key);
     if (found === undefined) return null;
     this.#answers.delete(key);
@@ -42,7 +42,7 @@ export class RangeCache {
   }
 
   #add(request: Uint8Array, { key, rangeEnd, revision }: Asked, answer: GrpcAnswer): void {
-    this.#answers.set(toHex(request), { key, rangeEnd, revision, answer });
+    this.#answers.set(request.toHex(), { key, rangeEnd, revision, answer });
     if (this.#answers.size <= ENTRIES_MAX) return;
     const [oldest] = this.#answers.keys();
     this.#answers.delete(oldest!);

@@ -5,7 +5,7 @@
 
 import { create, type MessageInitShape, toBinary } from "@bufbuild/protobuf";
 import { ETCD_ERRORS, type GrpcCode, otherError } from "#core/base/etcd_error.ts";
-import { concatBytes, toHex } from "#core/base/bytes.ts";
+import { concatBytes } from "#core/base/bytes.ts";
 import { type Event, Event_EventType as EventType } from "#core/member/wire/gen/kv_pb.ts";
 import {
   type ResponseHeader,
@@ -64,19 +64,21 @@ export class WatchService {
     listener: WatchListener,
   ): SharedWatch {
     const headers = forwardedHeaders(metadata);
-    const name = JSON.stringify([headers, toHex(keys.key), toHex(keys.rangeEnd)]);
-    const alike = this.#shared.get(name) ?? new Set();
-    this.#shared.set(name, alike);
+    const name = JSON.stringify([headers, keys.key.toHex(), keys.rangeEnd.toHex()]);
+    const alike = this.#shared.getOrInsert(name, new Set());
     for (const watch of alike) if (watch.join(listener)) return watch;
     const { startRevision } = listener;
-    const fresh: SharedWatch = new SharedWatch({ key: keys.key, rangeEnd: keys.rangeEnd, startRevision }, {
-      open: (upstream) => this.#channel.open(PATH, upstream, headers),
-      isImpatient: requiresLeader(metadata),
-      onOver: () => {
-        alike.delete(fresh);
-        if (alike.size === 0 && this.#shared.get(name) === alike) this.#shared.delete(name);
+    const fresh: SharedWatch = new SharedWatch(
+      { key: keys.key, rangeEnd: keys.rangeEnd, startRevision },
+      {
+        open: (upstream) => this.#channel.open(PATH, upstream, headers),
+        isImpatient: requiresLeader(metadata),
+        onOver: () => {
+          alike.delete(fresh);
+          if (alike.size === 0 && this.#shared.get(name) === alike) this.#shared.delete(name);
+        },
       },
-    });
+    );
     alike.add(fresh);
     fresh.join(listener);
     return fresh;
@@ -217,7 +219,7 @@ class WatchClient implements CallHandler<WatchRequest> {
    * events.
    */
   #requestProgress(): void {
-    const asked = new Set([...this.#watches.values()].flatMap(({ shared }) => shared ?? []));
+    const asked = new Set(this.#watches.values().flatMap(({ shared }) => shared ? [shared] : []));
     let lowest: ResponseHeader | null = null;
     for (const shared of asked) {
       shared.requestProgress((header) => {

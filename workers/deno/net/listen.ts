@@ -123,7 +123,7 @@ export function closeServer(server: net.Server): Promise<void> {
 }
 
 function refusalOfOverlap({ endpoint, flag }: ListenAddress): Refusal | null {
-  const own = [...listening.values()].find((other) => overlap(other.endpoint, endpoint));
+  const own = listening.values().find((other) => overlap(other.endpoint, endpoint));
   return own === undefined ? null : refusalFor(
     REFUSE.cannotListen(endpoint.url, flag, REFUSE.overlaps(own.endpoint.url, own.flag)),
     own.flag === flag ? REFUSE.keepOne() : REFUSE.separatePorts(),

@@ -176,7 +176,7 @@ export class PeerHttp implements Network {
 
   /** Messages that could not be sent. */
   get droppedCount(): number {
-    return [...this.#links.values()].reduce((sum, link) => sum + link.traffic.failureCount, 0);
+    return this.#links.values().reduce((sum, link) => sum + link.traffic.failureCount, 0);
   }
 
   get traffic(): readonly (readonly [MemberId, PeerTraffic])[] {
@@ -230,7 +230,7 @@ export class PeerHttp implements Network {
   /** Whether an injected fault has cut either direction of the link to the peer with this URL. */
   isCutOff(url: string): boolean {
     return this.faults.isActive &&
-      [...this.#links.values()].some(({ peer, urls }) =>
+      this.#links.values().some(({ peer, urls }) =>
         urls.includes(url) && (this.faults.cutsFrom(peer) || this.faults.cutsTo(peer))
       );
   }
@@ -288,7 +288,7 @@ export class PeerHttp implements Network {
   redirect(peer: MemberId, urls: readonly string[]): void {
     const link = this.#links.get(peer);
     if (link === undefined || link.state === "up" || link.urls.join() === urls.join()) return;
-    if (!this.#formerUrls.has(peer)) this.#formerUrls.set(peer, link.urls.join());
+    this.#formerUrls.getOrInsert(peer, link.urls.join());
     link.setUrls(urls);
   }
 

@@ -7,7 +7,6 @@
 
 import { Buffer } from "node:buffer";
 import type http from "node:http";
-import { toHex } from "#core/base/bytes.ts";
 import { createHttpRelay } from "../../deno/proxy/http_relay.ts";
 import { EndpointPool } from "../../deno/client/endpoint_pool.ts";
 import type { Log } from "../../deno/process/log.ts";
@@ -83,7 +82,7 @@ async function makeToken(
       `size ${JSON.stringify(text)}: must be a whole number from 1 to ${SIZE_MAX}\n`,
     );
   }
-  const token = toHex(crypto.getRandomValues(new Uint8Array(16)));
+  const token = crypto.getRandomValues(new Uint8Array(16)).toHex();
   for (const url of pool.available()) {
     const client = new V2Client(url + REGISTRY, "");
     const reply = await client.create(`/${token}/_config/size`, String(size));

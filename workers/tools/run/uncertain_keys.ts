@@ -16,7 +16,7 @@ export function uncertainKeys(
   { withLeases = false } = {},
 ): UncertainKeys {
   const acknowledged = new Map<string, string | null>(), possible = new Map<string, Set<string | null>>();
-  const allow = ([key, value]: Write) => possible.set(key, (possible.get(key) ?? new Set()).add(value));
+  const allow = ([key, value]: Write) => possible.getOrInsert(key, new Set()).add(value);
   for (const { request, response, outcome } of history) {
     if (outcome === "failed") continue;
     const known = [...acknowledged.keys(), ...possible.keys()];

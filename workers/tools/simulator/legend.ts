@@ -54,7 +54,7 @@ export function describeRun(plan: HuntPlan, result: HuntResult): string {
       : "from" in action
       ? `${names.get(action.from) ?? "x"}${names.get(action.to) ?? "x"}`
       : "";
-    bySecond.set(second, [...bySecond.get(second) ?? [], LETTERS[action.kind] + whom]);
+    bySecond.getOrInsert(second, []).push(LETTERS[action.kind] + whom);
   }
   return [
     headOf(plan, result),

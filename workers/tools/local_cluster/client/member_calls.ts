@@ -37,8 +37,8 @@ export function openCall(
 ): () => void {
   const method = gatewayMethodOf(path)!;
   const request = toBinary(method.input, messageFromJson(method.input, body));
-  if (!channels.has(clientUrl)) channels.set(clientUrl, channelTo(clientUrl));
-  const call = channels.get(clientUrl)!.open(pathOf(method), {
+  const channel = channels.getOrInsertComputed(clientUrl, channelTo);
+  const call = channel.open(pathOf(method), {
     onMessage: (bytes) =>
       onValue(toJson(method.output, fromBinary(method.output, bytes), { useProtoFieldName: true })),
     onStatus: (code, message) => onEnd(code, message.startsWith(TRANSPORT) ? null : message),
@@ -57,13 +57,17 @@ export function streamFromMember<T>(
 ): Promise<T[] | { readonly error: string }> {
   return new Promise((resolve) => {
     const values: T[] = [];
-    const cancel = openCall(clientUrl, { path, body: body as JsonValue, token }, {
-      onValue: (value) => values.push(value as T),
-      onEnd: (code, message) => {
-        clearTimeout(timer);
-        resolve(code === "ok" ? values : { error: message ?? "connection refused" });
+    const cancel = openCall(
+      clientUrl,
+      { path, body: body as JsonValue, token },
+      {
+        onValue: (value) => values.push(value as T),
+        onEnd: (code, message) => {
+          clearTimeout(timer);
+          resolve(code === "ok" ? values : { error: message ?? "connection refused" });
+        },
       },
-    });
+    );
     const timer = setTimeout(() => {
       cancel();
       resolve({ error: `no response within ${timeoutMs / 1000} s` });

@@ -77,7 +77,7 @@ export class PageControl {
     if (this.#bridges === null) return status;
     const access = { secret: this.#token, origin, signal: this.#abort.signal };
     for (const { clientUrl } of status.members) {
-      if (!this.#bridges.has(clientUrl)) this.#bridges.set(clientUrl, serveBridge(clientUrl, access));
+      this.#bridges.getOrInsertComputed(clientUrl, () => serveBridge(clientUrl, access));
     }
     return { ...status, bridges: Object.fromEntries(this.#bridges) };
   }

@@ -191,7 +191,7 @@ export class ClusterRunner {
       const cause = signal === null ? log.cause : `it was ended by ${signal}`;
       slot.exit = { code, signal, cause, tail: log.lines, wasRemoved: log.saysRemoved };
       if (code !== 0) this.#failed = true;
-      if ([...this.#slots.values()].every(({ running }) => running === null)) this.#end.resolve();
+      if (this.#slots.values().every(({ running }) => running === null)) this.#end.resolve();
     });
     return null;
   }

@@ -159,7 +159,5 @@ const nodeIds = new Map<MemberId, NodeId>();
 
 function nodeId(id: MemberId | null): NodeId {
   if (id === null) return "0";
-  let known = nodeIds.get(id);
-  if (known === undefined) nodeIds.set(id, known = BigInt(`0x${id}`).toString());
-  return known;
+  return nodeIds.getOrInsertComputed(id, () => BigInt(`0x${id}`).toString());
 }
