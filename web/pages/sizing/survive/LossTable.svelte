@@ -122,6 +122,7 @@ function reveal(cell: HTMLElement): () => void {
           aria-hidden="true"></tr
         >{/if}
       <!-- The button takes the keyboard, and its clicks bubble to the row. -->
+      <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
       <tr
         class={{ selected: key === selected, clickable: select }}
         data-loss={key}

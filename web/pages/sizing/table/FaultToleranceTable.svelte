@@ -77,6 +77,7 @@ function select(size: number): void {
         {const { size } = $derived(row)}
         {const { x, path } = $derived(plot.rows[size - 1]!)}
         <!-- The button takes the keyboard, and its clicks bubble to the row. -->
+        <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
         <tr
           class={["size clickable", { muted: size % 2 === 0, chosen: size === (own?.size ?? opened) }]}
           data-members={size}
