@@ -1,7 +1,10 @@
-// What `ctl` reads from its standard input. These tests need no etcdctl.
+// What `ctl` reads from its standard input, loads and saves. These tests need no etcdctl.
 
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
+import { closeSync, openSync } from "node:fs";
+import { pathToFileURL } from "node:url";
+import { EarlySyncs } from "#workers/tools/ctl/early_syncs.ts";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { singleMemberFlags, toolTest, withBench } from "../support/tools.ts";
 import { CTL, run } from "./programs.ts";
@@ -30,6 +33,43 @@ Deno.test("a transaction writes and compares a large binary value, which it read
     assert(compared.out === `SUCCESS\n\nk\n${value}\n`, compared.out.slice(0, 80));
   }));
 
+Deno.test("a small request loads none of Node's modules, and sets no timer that would", () =>
+  withBench(async (bench) => {
+    const ports = freePorts(1)[0]!, trap = `${bench.root}/trap.js`;
+    await bench.member(singleMemberFlags(bench, "solo", ports)).ready();
+    Deno.writeTextFileSync(
+      trap,
+      'for (const name of ["setTimeout", "setInterval"]) globalThis[name] = null;',
+    );
+    const files = new Set([pathToFileURL(CTL.at(-1)).href]);
+
+    const put = await run(CTL.toSpliced(2, 0, `--preload=${trap}`), [
+      `--endpoints=:${ports[0]}`,
+      "put",
+      "a",
+      "1",
+    ]);
+    for (const file of files) {
+      assert.match(file, /^file:/);
+      const imports = Deno.readTextFileSync(new URL(file)).matchAll(/(?:from|import)"([^"]+)"/g);
+      for (const [, path] of imports) if (/^(\.\/|node:)/.test(path)) files.add(new URL(path, file).href);
+    }
+
+    assert.deepEqual(put, { code: 0, out: "OK\n", error: "" });
+    assert(files.size > 3, `${files.size} files`);
+  }));
+
+Deno.test("a large file is synced while it arrives, and such a sync's failure is reported", async () => {
+  // This device refuses a sync.
+  const descriptor = openSync("/dev/null", "w"), syncs = new EarlySyncs(descriptor);
+
+  syncs.onWritten(15 << 20);
+  await syncs.finish();
+  syncs.onWritten(1 << 20);
+
+  await assert.rejects(syncs.finish().finally(() => closeSync(descriptor)), /Invalid argument/i);
+});
+
 Deno.test("a wrong input is refused without a stack trace, however large", () =>
   withBench(async ({ root }) => {
     const large = "x".repeat(15 << 20), endpoint = `--endpoints=127.0.0.1:${freePorts(1)[0]![0]}`;
@@ -43,12 +83,13 @@ Deno.test("a wrong input is refused without a stack trace, however large", () =>
     ) {
       Deno.writeTextFileSync(`${root}/input`, input);
 
-      const { error } = await run(["sh", "-c", 'exec "$@" <input', "sh", ...CTL], [
-        endpoint,
-        ...words.split(" "),
-      ], {
-        cwd: root,
-      });
+      const { error } = await run(
+        ["sh", "-c", 'exec "$@" <input', "sh", ...CTL],
+        [endpoint, ...words.split(" ")],
+        {
+          cwd: root,
+        },
+      );
 
       assert.match(error.slice(0, 200), expected);
     }

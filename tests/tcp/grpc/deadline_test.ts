@@ -23,9 +23,9 @@ Deno.test("each open call's deadline fires on time, and a call that ends soon ge
   for (let count = 0; count < 1_000; count++) {
     const deadlines = [5_000, 10_000].map((ms) => new Deadline(ms, assert.fail));
     passMs(count % 10 === 0 ? 200 : 0);
+    assert.equal(timers.size, 1, "only the sweep has a timer");
     for (const deadline of count % 2 === 0 ? deadlines : deadlines.reverse()) deadline.cancel();
   }
-  assert.ok(timerCount <= nowMs / 50 + 1, `${timerCount} timers in ${nowMs} ms`);
 
   for (let count = 0; count < 500; count++) {
     const ms = 1 + prng.below(count % 2 === 0 ? 200 : 3_000), call = { dueMs: nowMs + ms, firedMs: null };

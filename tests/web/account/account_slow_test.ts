@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
+import { fileOf } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 import { planOfSeed, visit } from "../../support/account/random_visit.ts";
 import { IS_LONG_FORM } from "../../support/long_form.ts";
@@ -22,6 +23,10 @@ for (const seed of SEEDS) {
     const { faults, text } = await tab.loop.settle(visit(cluster, { seed, stepCount: 30 }));
 
     assert(faults.length === 0, [text, ...faults].join("\n"));
+    // The page saves the present without a replay.
+    const replayed = await cluster.branchAt(cluster.now());
+    assert.deepEqual(fileOf(cluster.presentRun(cluster.now())), fileOf(replayed));
+    assert.equal(cluster.presentRun(replayed.nowMs - 1), null);
   });
 
   Deno.test(`the account of live workers agrees with them too, before and after a reload, seed ${seed}`, async () => {

@@ -1,6 +1,6 @@
 // The files of `snapshot save` and `snapshot status`.
 
-import { closeSync, fdatasync, fsyncSync, openSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { closeSync, fsyncSync, openSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { errorText } from "#core/base/refusal.ts";
 import { snapshotCall } from "#core/etcd/ctl/grpc_calls.ts";
 import { CtlFailure, DEADLINE, EXIT, type KeptSnapshot, type SnapshotFigures } from "#core/etcd/ctl/step.ts";
@@ -9,9 +9,8 @@ import { isInvalidFile } from "#core/etcd/snapshot/invalid_file.ts";
 import { snapshotStatus } from "#core/etcd/snapshot/snapshot_status.ts";
 import { MIB, readLimited } from "../../deno/process/read_limited.ts";
 import { asClientError, type CtlClient } from "./client.ts";
+import { EarlySyncs } from "./early_syncs.ts";
 import type { Responses } from "../../deno/client/responses.ts";
-
-const EARLY_SYNC_BYTES = 16 * MIB;
 
 /** An earlier file of that name is replaced only by a whole snapshot. (clientv3/snapshot: Save) */
 export async function saveSnapshot(
@@ -50,36 +49,6 @@ async function download(parts: Responses<Uint8Array>, descriptor: number): Promi
   }
   if (received.code !== "ok") throw new Error(asClientError(received).message);
   fsyncSync(descriptor);
-}
-
-/** Lets the disk work while the rest arrives, so that the last sync has little left to do. */
-class EarlySyncs {
-  readonly #descriptor: number;
-  #unsyncedBytes = 0;
-  #running: Promise<void> | null = null;
-  /** The system reports a failed write to one sync only. */
-  #error: Error | null = null;
-
-  constructor(descriptor: number) {
-    this.#descriptor = descriptor;
-  }
-
-  onWritten(sizeBytes: number): void {
-    this.#unsyncedBytes += sizeBytes;
-    if (this.#unsyncedBytes < EARLY_SYNC_BYTES || this.#running !== null) return;
-    this.#unsyncedBytes = 0;
-    this.#running = new Promise<Error | null>((resolve) => fdatasync(this.#descriptor, resolve)).then(
-      (error) => {
-        this.#error ??= error ?? null;
-        this.#running = null;
-      },
-    );
-  }
-
-  async finish(): Promise<void> {
-    await this.#running;
-    if (this.#error !== null) throw this.#error;
-  }
 }
 
 /** Null if there is no such file. */

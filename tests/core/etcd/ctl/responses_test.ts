@@ -77,6 +77,7 @@ Deno.test("a damaged response is read or refused, and nothing else", () => {
       refusedCount += 1;
     }
   }
+  assert.throws(() => decodeResponse(Uint8Array.of(0x1a, 0), "txn"), MalformedBytes);
   assert.ok(refusedCount > 500, `${refusedCount} were refused`);
 });
 
