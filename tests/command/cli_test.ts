@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { defineCommand, helpOf, LANG_FLAG, parseCommand, UsageError } from "#workers/command/flags/flags.js";
+import { shortOverview } from "#workers/command/flags/overview.js";
 
 const COMMAND = defineCommand({
   name: "deno task demo",
@@ -56,4 +57,18 @@ Deno.test("the help explains every flag, with its default, in lines that fit a t
   assert.match(help, /^ {2}--lang en\|zh +language/m);
   assert.equal(help.match(/\bword\b/g)!.length, 30);
   assert.ok(help.split("\n").every((line) => line.length <= 100));
+});
+
+Deno.test("--help shows five subcommands and three examples in 24 rows, however the command was typed", () => {
+  const farAway = `deno run --no-config -A '${"/a long folder".repeat(11)}/bin/without_node.js'`;
+  for (const command of ["./flotilla", "flotilla", "deno task", farAway]) {
+    const help = shortOverview(command);
+
+    const lines = help.split("\n");
+    const rowCount = lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / 80)), 0);
+    const examples = lines.filter((line) => line.startsWith(`  ${command} `));
+    assert.ok(rowCount <= 24, `${rowCount} rows for ${command}`);
+    assert.deepEqual(help.match(/(?<=^ {2})\w+(?= {2})/gm), ["play", "sizing", "member", "cluster", "ctl"]);
+    assert.equal(examples.length, 3);
+  }
 });

@@ -49,7 +49,7 @@ Deno.test("a mistake is answered with one line and an exit code", async () => {
 
   const wanted: readonly (readonly [number, RegExp])[] = [
     [2, /^flotilla: there is no subcommand "membr"; did you mean "member"\?\n$/],
-    [2, /^flotilla: there is no subcommand "xyz"; \.\/flotilla --help lists them\n$/],
+    [2, /^flotilla: there is no subcommand "xyz"; \.\/flotilla --help --all lists them\n$/],
     [2, /^flotilla: unknown flag --prot; did you mean --port\?\n$/],
     [1, /^flotilla: Node 25\.9\.0 is too old; install Node 26 or newer .*\n$/],
     [1, /^flotilla: Deno 2\.9 or newer is needed, but \S+ is 2\.8\.3; install 2\.9\.10 .*\n$/],
@@ -61,11 +61,15 @@ Deno.test("a mistake is answered with one line and an exit code", async () => {
   }
 });
 
-Deno.test("every subcommand is listed by the help, and offered by completion", async () => {
-  const names = [...(await flotilla(["--help"])).stdout.matchAll(/^ {2}(\S+)/gm)].map(([, name]) => name!);
+Deno.test("every subcommand is listed by --help --all, and offered by completion", async () => {
+  const [short, full, reversed] = await Promise.all(
+    [["--help"], ["--help", "--all"], ["--all", "-h"]].map(async (args) => (await flotilla(args)).stdout),
+  );
+  const names = [...full.matchAll(/^ {2}(\S+)/gm)].map(([, name]) => name!);
   const completion = await flotilla(["completion", "bash"]);
 
-  assert.deepEqual(names.slice(0, 3), ["play", "sizing", "cluster"]);
+  assert.match(short, /^--help --all lists the rest: graders/m);
+  assert.equal(reversed, full);
   assert.deepEqual(names.toSorted(), [...COMMAND_NAMES, "play", "class", "site", "completion"].sort());
   for (const name of names) assert.match(completion.stdout, new RegExp(`[" ]${name}[" ]`));
 });

@@ -18,7 +18,7 @@ const FIRST_USES: Readonly<Record<string, readonly [string, RegExp]>> = {
 };
 
 newCloneTest("each subcommand starts by itself with an empty .cache", async ({ run }, test) => {
-  const overview = await run("./flotilla --help");
+  const overview = await run("./flotilla --help --all");
   const names = [...overview.matchAll(/^ {2}(\S+)/gm)].map(([, name]) => name!);
   assert.deepEqual(Object.keys(FIRST_USES).filter((name) => !names.includes(name)), []);
 

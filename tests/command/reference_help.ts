@@ -5,7 +5,7 @@ import { commandsOf } from "#core/etcd/ctl/commands.ts";
 import type { CtlWorld } from "#core/etcd/ctl/step.ts";
 import { commandUsage } from "#core/etcd/ctl/usage.ts";
 import { helpOf } from "#workers/command/flags/flags.js";
-import { overview } from "#workers/command/flags/overview.js";
+import { fullOverview } from "#workers/command/flags/overview.js";
 import { pathOf } from "#workers/command/project.js";
 import { COMMAND as PLAY } from "#workers/command/site/play.js";
 import { ELECT_COMMAND, LOCK_COMMAND } from "#workers/tools/ctl/lock_commands.ts";
@@ -14,17 +14,17 @@ import { readInput } from "#workers/tools/ctl/standard_streams.ts";
 import { USER_COMMANDS } from "#workers/tools/ctl/user_commands.ts";
 import { runTask } from "../support/task.ts";
 
-/** A row of `--help`: "  sizing      show what a cluster survives, …". */
+/** A row of `--help --all`: "  sizing      show what a cluster survives, …". */
 const COMMAND_ROW = /^ {2}(?<name>\S+) +(?<about>.*)/gm;
 /** A row of `ctl --help`: "\tmember add        Adds a member …". */
 const CTL_ROW = /^\t(?<name>[a-z-]+(?: [a-z-]+)?) {2}/gm;
 /** How a help text can name the command: "deno task ctl", ".\flotilla ctl" or "usage: flotilla site". */
 const TYPED_COMMAND = /deno task|\.\\flotilla/g;
 
-/** Every subcommand, in the order of `--help`. */
+/** Every subcommand, in the order of `--help --all`. */
 export async function commandHelps() {
   const helps = [];
-  for (const row of overview().matchAll(COMMAND_ROW)) {
+  for (const row of fullOverview().matchAll(COMMAND_ROW)) {
     const { name, about } = row.groups!;
     const printed = await printedHelp(name!);
     helps.push({ name: name!, about: about!, help: printed.replace(TYPED_COMMAND, "./flotilla") });

@@ -44,7 +44,7 @@ browserTest("without extras/, Watch, a lesson and Sizing work", "harness", async
 
 Deno.test("without extras/, a local cluster takes a write", async () => {
   assert.doesNotMatch(
-    await machine.run(inClone("node bin/flotilla.cjs --help")),
+    await machine.run(inClone("node bin/flotilla.cjs --help --all")),
     /^ {2}incident|Test your own Raft/m,
   );
 

@@ -62,13 +62,20 @@ const MEMBER = {
  */
 const OWN_COMMANDS = {
   sizing: {
-    about: "choose or check a placement: what it survives, its flags and its main risk",
+    about: "choose or check a placement: what it survives, its flags and its risk",
     section: "use",
     entry: "workers/tools/sizing/main.ts",
     runsMembers: (args) => args.includes("--verify"),
     execsUnless: ["--verify"],
     permissions: LOCAL_CLUSTER,
     readsEnv: "all",
+  },
+  member: {
+    ...MEMBER,
+    about: "run one etcd-compatible server, configured with etcd's flags",
+    section: "use",
+    runsMembers: () => true,
+    execsUnless: [],
   },
   cluster: {
     about: "run a real cluster on this machine, watch it and inject faults",
@@ -79,16 +86,9 @@ const OWN_COMMANDS = {
     permissions: LOCAL_CLUSTER,
     readsEnv: "all",
   },
-  member: {
-    ...MEMBER,
-    about: "run one etcd-compatible server, configured with etcd's flags",
-    section: "operate",
-    runsMembers: () => true,
-    execsUnless: [],
-  },
   ctl: {
     about: "read and write keys and manage members, with etcdctl's commands",
-    section: "operate",
+    section: "use",
     entry: "workers/tools/ctl/main.ts",
     // The user names the endpoints, certificates and snapshot files. Only `lock NAME COMMAND` keeps RUN.
     permissions: [READ, WRITE, RUN, "--allow-net"],

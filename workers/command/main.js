@@ -48,8 +48,10 @@ async function dispatch(name, args, { asTask }) {
     return await launch(name, args, asTask && COMMANDS[name]?.taskRunsInRoot ? pathOf("") : undefined);
   }
   if (name === "--version" || name === "-v") return say(version());
-  const { overview, unknownSubcommand } = await import("./flags/overview.js");
-  if (["help", "--help", "-h"].includes(name)) return say(overview());
+  const { fullOverview, shortOverview, unknownSubcommand } = await import("./flags/overview.js");
+  if (["help", "--help", "-h", "--all"].includes(name)) {
+    return say([name, ...args].includes("--all") ? fullOverview() : shortOverview());
+  }
   // `flotilla --port 8000` is `flotilla play --port 8000`.
   if (name.startsWith("-")) return await dispatch("play", [name, ...args], { asTask });
   throw unknownSubcommand(name);
