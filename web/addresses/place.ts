@@ -30,13 +30,15 @@ export const MAIN_PAGES = ["playground", "lab", "setup", "learn"] as const satis
 
 /** The menu "More" lists these, the glossary, and then the folded ones. */
 export const MORE_PAGES = ["moments", "gallery"] as const satisfies readonly PageName[];
-export const FOLDED_PAGES: readonly PageName[] = ["possible", ...EXTRA_PAGE_NAMES, "snapshot", "attach"];
+export const FOLDED_PAGES: readonly PageName[] = ["possible", ...EXTRA_PAGE_NAMES, "snapshot"];
 
 /** The names in the top bar, which people type as addresses. */
-const ALIASES = new Map([["", "playground"], ["watch", "playground"], ["sizing", "lab"], [
-  "lessons",
-  "learn",
-]]);
+const ALIASES = new Map([
+  ["", "playground"],
+  ["watch", "playground"],
+  ["sizing", "lab"],
+  ["lessons", "learn"],
+]);
 
 export interface Place {
   readonly pageName: PageName;

@@ -75,7 +75,6 @@ export const en = {
       gallery: "What breaks when one rule is left out",
       possible: "Check whether a set of logs could occur",
       glossary: "The terms of Raft and etcd",
-      attach: "Watch a cluster that is already running",
       snapshot: "Browse the keys in an etcd backup",
       ...extraLabels("en", "about"),
     } as Readonly<Record<string, string>>,

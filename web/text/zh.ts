@@ -74,7 +74,6 @@ export const zh: Strings = {
       gallery: "少了一条规则会出什么错",
       possible: "检查一组日志是否可能出现",
       glossary: "Raft 和 etcd 的术语",
-      attach: "观察已在运行的集群",
       snapshot: "浏览 etcd 备份里的键",
       ...extraLabels("zh", "about"),
     },

@@ -115,7 +115,7 @@ browserTest("the guide has the site's menu, theme switch and search", "blank", a
 
   await page.getByRole("button", { name: "更多" }).click();
   await page.getByText("附加功能").click();
-  await page.locator("header a[href='../../?lang=zh#/attach']").waitFor();
+  await page.locator("header a[href='../../?lang=zh#/snapshot']").waitFor();
   await page.locator("[data-theme-choice=auto]").click();
   await page.locator("[data-theme-choice=light]").click();
   await page.locator("html[data-theme=dark]").waitFor();

@@ -6,6 +6,9 @@ import { hashOf, PAGE_NAMES } from "#web/addresses/place.ts";
 import { pageTest } from "../../support/in_process.ts";
 import { expect } from "../../support/shown.ts";
 
+/** These are reached through Watch and "Real cluster". */
+const INNER_PAGES = ["run", "attach"];
+
 pageTest("a page's part of the top bar leaves with the page", "blank", async ({ page, url }) => {
   const bar = page.locator(".top-bar");
   for (const width of [1280, 390]) {
@@ -41,7 +44,8 @@ pageTest(
     await nav.getByText("Extras").click();
     assert.deepEqual(
       (await addresses()).sort(),
-      [...PAGE_NAMES.filter((name) => name !== "run").map((name) => hashOf(name)), "glossary/"].sort(),
+      [...PAGE_NAMES.filter((name) => !INNER_PAGES.includes(name)).map((name) => hashOf(name)), "glossary/"]
+        .sort(),
     );
     await page.keyboard.press("Escape");
     await expect(more).toHaveAttribute("aria-expanded", "false");
@@ -53,5 +57,24 @@ pageTest(
 
     await more.click();
     await expect(nav.getByRole("link", { name: "Snapshot" })).toHaveAttribute("aria-current", "page");
+  },
+);
+
+pageTest(
+  '"Real cluster" leads to the live view, and stays the current link',
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/learn`);
+    const realCluster = page.getByRole("navigation", { name: "Pages" }).getByRole("link", {
+      name: /real cluster/i,
+    });
+
+    await realCluster.click();
+    await page.getByRole("navigation", { name: "Run a real cluster" }).getByRole("link", {
+      name: "Live view",
+    }).click();
+
+    await page.getByRole("heading", { name: "Attach to a running cluster" }).waitFor();
+    await expect(realCluster).toHaveAttribute("aria-current", "page");
   },
 );

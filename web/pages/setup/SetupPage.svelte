@@ -1,5 +1,5 @@
 <script module lang="ts">
-import type { Place } from "#web/addresses/place.ts";
+import { hashOf, type Place } from "#web/addresses/place.ts";
 import type { Session } from "#web/watch/state/session.ts";
 import { FIRST_FORM, formToQuery } from "./form.ts";
 import { type Section, SECTIONS, setupHash } from "./sections.ts";
@@ -30,7 +30,7 @@ function sectionOf({ path, query }: Place): Section {
 </script>
 
 <script lang="ts">
-// "Real cluster": the first commands, and the generator of files.
+// "Real cluster": the first commands, the generator of files, and the way to the live view.
 import { untrack } from "svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { setupEn } from "./en.ts";
@@ -72,6 +72,7 @@ $effect.pre(() => {
             one === section,
           )}
         {/each}
+        {@render link(hashOf("attach"), text.sections.view, false)}
         {#if CHECK_HASH}{@render link(CHECK_HASH, text.sections.check, false)}{/if}
       </nav>
     </header>
@@ -123,6 +124,9 @@ a[aria-current] .text-lg {
   main {
     overflow: visible;
   }
+  .note {
+    display: none;
+  }
 }
 @media (max-width: 799.9px) {
   main {
@@ -132,15 +136,15 @@ a[aria-current] .text-lg {
     gap: var(--s-16);
     justify-content: space-between;
   }
+  :global(:lang(zh)) nav {
+    gap: var(--s-4);
+  }
   a {
     justify-content: end;
     min-height: var(--hit);
   }
   a .text-lg {
     font-size: var(--t-sm);
-  }
-  .note {
-    display: none;
   }
 }
 </style>

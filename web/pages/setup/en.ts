@@ -16,6 +16,7 @@ export const setupEn = {
   sections: {
     quick: { title: "On this machine", note: "A few commands to get started" },
     machines: { title: "On your own machines", note: "Generate each machine’s files" },
+    view: { title: "Live view", note: "Watch a running cluster" },
     check: { title: "Will it start?", note: "Check the files that you have" },
   },
   checkFiles: "Will it start?",

@@ -9,6 +9,7 @@ export const setupZh: SetupStrings = {
   sections: {
     quick: { title: "在本机运行", note: "几条命令即可上手" },
     machines: { title: "在自己的机器上", note: "生成每台机器的文件" },
+    view: { title: "实时视图", note: "观察正在运行的集群" },
     check: { title: "能启动吗？", note: "检查你现有的配置" },
   },
   checkFiles: "能启动吗？",

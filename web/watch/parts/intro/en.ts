@@ -5,7 +5,7 @@ import { plural, term, Word, word } from "#web/watch/text/situation_en.ts";
 
 export const introEn = {
   firstRun: {
-    headline: "A Raft cluster, running in your browser.",
+    headline: "A Raft cluster like etcd’s, in your browser.",
     opening: (size: number) =>
       `${Word(size)} members, each with its own log. The first to time out starts an election.`,
     leads: (size: number, name: string) =>

@@ -6,7 +6,7 @@ import type { introEn } from "./en.ts";
 
 export const introZh: typeof introEn = {
   firstRun: {
-    headline: `一个\u00a0Raft\u00a0集群，${B}就在你的浏览器里。`,
+    headline: `etcd\u00a0式的 Raft\u00a0集群，${B}就在你的浏览器里。`,
     opening: (size) => `${size} 个成员，${B}各有自己的日志。${B}选举计时器${B}最先到期的成员${B}会请求投票。`,
     leads: (size, name) =>
       `${size} 个成员，${B}各有自己的日志。${B}${name} 是领导者（leader），${B}它的心跳${B}阻止新的选举。`,

@@ -145,7 +145,7 @@ export function namedWrites(series: readonly Line[]): readonly string[] {
 
 /**
  * A time with about three digits, such as 412 ms, 1.26 s or 30.5 s.
- * @param isRough it was measured by polls, and gets two digits.
+ * @param isRough it was measured on a real cluster, and gets two digits.
  */
 export function amountOf(
   ms: number,
