@@ -2,16 +2,7 @@
 // tab, the simulator or the server). A saved run is replayed from its inputs, and a later fix would change its
 // course. So it names the behaviour that it was made with, and its members lack the later fixes.
 //
-//   1   Runs that name no behaviour. Also the paper's rules and students' code, which are about Raft alone.
-//   2   The member is unchanged, but its hosts act as etcd 3.5.30 does outside Raft: on starts with an empty disk,
-//       membership checks, a leader with a slow disk, reads before the first leader, and a missed removal.
-//   3   The member is the same on all hosts, and has the fixes below.
-//   4   Watch responses are packed by stricter rules, and watches survive a compaction. Reads retry at a new leader.
-//   5   A member catches up before it judges a membership change. The watches' budget counts each change once.
-//   6   A membership change is judged by facts of one term. A compaction keeps the deletions of its revision.
-//   7   A member without a leader ends streams and fails renewals when etcd does, and with its errors.
-//
-// CONTRIBUTING.md shows how to add one.
+// core/cluster/README.md lists the behaviours, and CONTRIBUTING.md shows how to add one.
 
 import { FROZEN_BEHAVIOURS, type FrozenBehaviour } from "./frozen_behaviours.ts";
 

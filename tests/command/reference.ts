@@ -19,7 +19,7 @@ export async function referenceText(): Promise<string> {
 
 # Reference
 
-[中文](reference.zh.md) (the rules for members)
+[中文](reference.zh.md) (the rules for members, and some of the page's)
 
 - **Members:** [Joining](#joining) · [Resuming a member](#resuming-a-member) · [Signals](#signals) ·
   [What a member reports](#what-a-member-reports) · [Faults](#faults-without-cluster-start) ·

@@ -31,7 +31,7 @@ export function toolTest(
 function remedyFor(missing: readonly string[]): string {
   if (missing.includes(LINUX)) return "use Linux";
   if (missing.some((program) => program.startsWith("kube"))) {
-    return "install Kubernetes (see docs/kubernetes.md)";
+    return "install Kubernetes (see tests/README.md)";
   }
   return install(...missing);
 }
