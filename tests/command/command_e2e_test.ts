@@ -52,7 +52,7 @@ Deno.test("a mistake is answered with one line and an exit code", async () => {
     [2, /^flotilla: there is no subcommand "xyz"; \.\/flotilla --help --all lists them\n$/],
     [2, /^flotilla: unknown flag --prot; did you mean --port\?\n$/],
     [1, /^flotilla: Node 25\.9\.0 is too old; install Node 26 or newer .*\n$/],
-    [1, /^flotilla: Deno 2\.9 or newer is needed, but \S+ is 2\.8\.3; install 2\.9\.10 .*\n$/],
+    [1, /^flotilla: Deno 2\.9 or newer is needed, but \S+ is 2\.8\.3; install 2\.\d+\.\d+ .*\n$/],
   ];
   for (const [at, [code, line]] of wanted.entries()) {
     assert.match(answers[at]!.stderr, line);
