@@ -22,6 +22,7 @@ export type DoubtKind =
   | "spacedBackslash" // A blank after a backslash cuts the command, and what remains of it may start.
   | "variable" // A variable is used, but never set.
   | "setting" // The effect of a setting is not modelled.
+  | "port" // A URL that is only advertised or listed has a port above 65535.
   | "unit" // A unit that is not pasted may supply the name.
   | "defaultRoute" // etcd would advertise the address of the machine's default route.
   | "resolve" // The result depends on what a host name resolves to.

@@ -16,11 +16,12 @@ import {
   noVerdict,
 } from "./cluster/judge_cluster.ts";
 import { couldChangeMember, doubtAbout } from "./cluster/outside_lines.ts";
-import { type Fault, fault, rankOf, stopsMember } from "./fault.ts";
+import { type Fault, rankOf, stopsMember } from "./fault.ts";
 import { hasAllFlags } from "./member/etcd_flags.ts";
 import { type Hosts, hostsOf } from "./member/hosts.ts";
 import { type JudgedMember, judgeMember } from "./member/judge_member.ts";
-import { CLUSTER_STATE, INITIAL_CLUSTER } from "./member/member.ts";
+import { CLUSTER_STATE, INITIAL_CLUSTER, placesOf } from "./member/member.ts";
+import { listedNameOf } from "./member/own_entry.ts";
 import type { OutsideLine } from "./paste/outside_lines.ts";
 import { cutPaste } from "./paste/cut.ts";
 import type { Clue } from "./paste/logs.ts";
@@ -90,7 +91,7 @@ export function checkPaste(text: string, picked: SetupRelease | null = null): Ch
   const { members, ...verdict } = withLoggedData({
     ...ofCluster,
     ...firstDoubt && { outcome: "unknown", doubt: firstDoubt },
-    members: onEmptyDisks,
+    members: onEmptyDisks.map((member) => withNameMarked(member, onEmptyDisks)),
   }, cut.log);
   const rules = members.length > 0 ? rulesAssumed(release, releaseDoubt) : [];
   return {
@@ -113,6 +114,21 @@ export function exits({ fate }: CheckedMember): boolean {
 
 export function serves({ fate }: CheckedMember): boolean {
   return fate?.state === "serves";
+}
+
+/** Whether its URL is in the list, and it exits only because it has another member's name. */
+export function repeatsName(member: CheckedMember, members: readonly CheckedMember[]): boolean {
+  return member.fault?.kind === "urlNotListed" && listedNameOf(member) !== "" && hasNamesake(member, members);
+}
+
+export function hasNamesake(member: CheckedMember, members: readonly CheckedMember[]): boolean {
+  return member.settings.has("name") && members.filter(({ name }) => name === member.name).length > 1;
+}
+
+/** etcd complains of the URL, but the line to change is the name's. */
+function withNameMarked(member: CheckedMember, members: readonly CheckedMember[]): CheckedMember {
+  if (!repeatsName(member, members)) return member;
+  return { ...member, fault: { ...member.fault!, places: placesOf(member, "name") } };
 }
 
 /**
@@ -149,7 +165,7 @@ function withFate(member: JudgedMember, fate: Fate | null, found: Fault | null):
   // A command that has lost its flags is the likelier cause of whatever else is wrong.
   const isCut = found !== null && found.kind !== "spacedBackslash" && warning?.kind === "lostFlags";
   const first = warning?.kind === "spacedBackslash" ? warning : found ?? warning;
-  const shown = isCut ? fault("cut", { places: warning.places, log: found.log }) : first;
+  const shown = isCut ? { ...warning, kind: "cut" as const, log: found.log } : first;
   return { ...member, fate, fault: shown, doubt: doubts[0] ?? null };
 }
 

@@ -3,7 +3,7 @@
 /** In the order in which they stop a start. "The list" is the value of --initial-cluster. */
 export const FAULT_KINDS = [
   "spacedBackslash", // A blank follows a backslash, which therefore does not continue its line.
-  "cut", // A missing backslash ends the command early, and causes another fault.
+  "cut", // A missing backslash or a `;` ends the command early, and causes another fault.
   "container", // Docker cannot publish a port.
   "notYaml",
   "unknownFlag",
@@ -18,6 +18,7 @@ export const FAULT_KINDS = [
   "noClientUrl",
   "noCertificate",
   "bareVariable", // A container gets `ETCD_AUTO_TLS` or `ETCD_PEER_AUTO_TLS` without a value.
+  "badPort", // A listen URL has a port above 65535.
   "foreignAddress", // It listens on an address that its machine lacks.
   "sameName", // It is a copy of another member's settings.
   "portInUse",
@@ -42,7 +43,7 @@ export const FAULT_KINDS = [
   "notListening", // It does not listen where its peers dial it.
   "notPublished", // Its container does not publish the port that its peers dial.
   "noRoute", // Its listed URL does not lead to its container.
-  "lostFlags", // A missing backslash ends the command early, and it starts all the same.
+  "lostFlags", // A missing backslash or a `;` ends the command early, and it starts all the same.
   "unservedUrl", // It advertises a URL on which it does not listen. A proxy may forward it.
 ] as const;
 export type FaultKind = (typeof FAULT_KINDS)[number];

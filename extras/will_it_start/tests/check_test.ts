@@ -8,6 +8,8 @@ import { checkPaste } from "../core/check.ts";
 import { correctionOf } from "../core/correction/correction.ts";
 import { encrypted, resized } from "#web/pages/setup/form.ts";
 import { checkedText, kindsOf, startsMembers } from "#web/pages/setup/output.ts";
+import { checkEn } from "../web/en.ts";
+import { reasonOf, verdictOf } from "../web/verdict.ts";
 import { summaryOf } from "./cases.ts";
 import { correctMembers, type Form, FORMS, WRITERS } from "./generated.ts";
 
@@ -22,6 +24,34 @@ Deno.test("curly quotes are a fault only where etcd trips on them, and the corre
     correct("shell").replace("--name kv1", '--name "kv1"'),
   );
   assert.equal(summaryOf(correct("shell").replaceAll("trial", "“trial”")), "forms");
+});
+
+Deno.test("a repeated name, a wrong separator, a spaced = and a port out of range are named", () => {
+  const valid = correct("shell").replace(/PEERS="(.*)"\n([^]*?)"\$PEERS"/g, "$2$1");
+  const joined = valid.replace("--name kv1", "--name=kv1");
+  const slips: readonly (readonly [text: string, said: RegExp, corrected?: string])[] = [
+    [valid.replace("--name kv2", "--name kv1"), /third member fails.*member is named `kv1`/, valid],
+    [valid.replaceAll("kv2", "kv1"), /More than one member is named `kv1`/],
+    [valid.replaceAll(",kv", ";kv"), /ends the command at `;`/, valid],
+    [valid.replaceAll(",kv", "&kv"), /ends the command at `&`/, valid],
+    [valid.replaceAll(",kv", " kv"), /where it expects a flag/, valid],
+    [valid.replace("--name kv1", "--name = kv1"), /kv1 fails to start.*spaces around `=`/, joined],
+    [valid.replace("--name kv1", "--name= kv1"), /the second member fails to start/, joined],
+    [valid.replace("kv1=", "kv1 = "), /spaces around `=`/, valid],
+    // etcd 3.4.23 and 3.5.30 exit if they must listen on such a port, and start if they only advertise it.
+    [valid.replaceAll(":2379", ":222379"), /^No: .*the highest port is 65535/],
+    [valid.replace(/(advertise-client-urls \S+):2379/, "$1:65536"), /^Cannot tell: .*port above 65535/],
+    [valid.replaceAll(":2379", ":65535"), /^Yes/],
+    ["etcd --advertise-client-urls http://localhost:2379; URL=http://localhost:2379 ./app", /^Yes[^;]*$/],
+  ];
+
+  for (const [text, said, corrected] of slips) {
+    const check = checkPaste(text);
+    assert.match(`${verdictOf(check, checkEn)} ${reasonOf(check, checkEn)}`, said);
+    // A correction cures the earliest kind of fault, and the first member of a cut list only has a warning.
+    const once = correctionOf(text, check)?.text;
+    assert.equal(once && (correctionOf(once, checkPaste(once))?.text ?? once), corrected, `${said}`);
+  }
 });
 
 Deno.test("everything that the generator writes is judged to start", () => {
@@ -133,8 +163,9 @@ Deno.test("what could change the verdict and is not understood gives no verdict"
 
 Deno.test("loops, here-documents, shells inside units and Docker's networks are followed", () => {
   const list = "m1=http://m1:2380,m2=http://m2:2380";
-  const loop = (network: string) =>
-    `for i in 1 2; do\n  docker run -d ${network} --name m$i images.test/etcd etcd --name m$i --initial-cluster ${list} \\
+  const loop = (
+    network: string,
+  ) => `for i in 1 2; do\n  docker run -d ${network} --name m$i images.test/etcd etcd --name m$i --initial-cluster ${list} \\
     --listen-peer-urls http://0.0.0.0:2380 --initial-advertise-peer-urls http://m$i:2380\ndone`;
   const written = correct("yaml").replace(
     /# machine (\d)\n([^#]*)/g,

@@ -64,6 +64,7 @@ const doubts: Record<DoubtKind, (subject: string) => string> = {
   image: (image) => `the result depends on how the image \`${image}\` starts etcd.`,
   release: (release) => `the text names etcd ${release}. Pick one release to check it for.`,
   setting: (flag) => `this check does not model \`${flag}\` as it is set here.`,
+  port: (url) => `\`${url}\` has a port above 65535, so nothing can connect to it.`,
   resolve: (name) => `the result depends on what \`${name}\` resolves to.`,
   address: (host) =>
     `the result depends on which addresses the machine has. etcd can listen on \`${host}\` only if an interface has it.`,
@@ -98,11 +99,16 @@ const BLANKS: Readonly<Record<string, string>> = {
   "\\u3000": "A full-width space",
 };
 
+const cutByOperator = (operator: string) =>
+  `The shell ends the command at \`${operator}\`, so etcd never gets the rest. Separate URLs with commas.`;
+
 const faults: Record<FaultKind, (facts: Facts) => string> = {
   spacedBackslash: ({ value }) =>
     `${BLANKS[value] ?? "An invisible character"} follows the backslash, so the command ends on this line.`,
-  cut: () =>
-    "The command ends here, so etcd never gets the flags below. Each line but the last must end in a backslash, with no comment between them.",
+  cut: ({ value }) =>
+    value
+      ? cutByOperator(value)
+      : "The command ends here, so etcd never gets the flags below. Each line but the last must end in a backslash, with no comment between them.",
   container: ({ name, value, other }) =>
     `Docker cannot publish port ${value} for ${name}, because ${other} has it.`,
   notYaml: ({ value }) =>
@@ -111,6 +117,7 @@ const faults: Record<FaultKind, (facts: Facts) => string> = {
   noValue: ({ flag }) => `\`--${flag}\` has no value.`,
   strayWord({ value }) {
     if (value.trim() === "") return "A backslash before a space makes that space a word, which is no flag.";
+    if (value === "=") return "The spaces around `=` split this setting into separate words. Remove them.";
     if (/^[A-Z]\w+=/.test(value)) return `The backslash pulls \`${value}\` into the command.`;
     if (/^(true|false)$/.test(value)) {
       return `A switch takes its value after “=”, so \`${value}\` is a stray word.`;
@@ -130,6 +137,7 @@ const faults: Record<FaultKind, (facts: Facts) => string> = {
     `\`${value}\` needs a certificate: set \`${other}cert-file\` and \`${other}key-file\`, or \`${other}auto-tls\`. In YAML, they belong in the \`transport-security\` sections.`,
   bareVariable: ({ value }) =>
     `\`${value}\` has no value, so it stays unset and the https port has no certificate.`,
+  badPort: ({ value }) => `etcd cannot listen on \`${value}\`: the highest port is 65535.`,
   foreignAddress: ({ name, value }) =>
     `${name} listens on \`${value}\`, which is not an address of its machine or container.`,
   sameName: ({ value }) =>
@@ -157,7 +165,8 @@ const faults: Record<FaultKind, (facts: Facts) => string> = {
     `Without a name and a list, etcd lists this member at \`localhost\`, but it advertises \`${other}\`.`,
   walDir: ({ value }) =>
     `etcd empties \`${value}\` to create its log there, and so deletes its own data. \`wal-dir\` needs a directory of its own.`,
-  lostFlags: () => "The command ends here, so etcd never gets the flags below.",
+  lostFlags: ({ value }) =>
+    value ? cutByOperator(value) : "The command ends here, so etcd never gets the flags below.",
   urlNotListed: ({ name, value, other }) =>
     `${name} advertises \`${other}\`, but \`initial-cluster\` lists ${
       value ? `it at \`${value}\`` : "no member there"
@@ -218,6 +227,7 @@ const summaries: Record<FaultKind, string> = {
   noClientUrl: "it advertises no client URL",
   noCertificate: "it has no certificate",
   bareVariable: "it has no certificate",
+  badPort: "its port is above 65535",
   foreignAddress: "it listens on an address that it does not have",
   sameName: "it is a copy of another member",
   portInUse: "its port is taken",
@@ -338,6 +348,7 @@ export const checkEn = {
     warned: (summary: string) => `Even if it starts, ${summary}.`,
     ifEmpty: (summary: string) => `A fault only on an empty disk: ${summary}.`,
     exits: (summary: string) => `It exits: ${summary}.`,
+    repeatsName: "another member has its name",
     exitsIfEarly: "It exits if it starts before the others serve. After that, it joins.",
     unknown: "Cannot tell.",
     missing: "No file.",
@@ -407,6 +418,7 @@ export const checkEn = {
   },
   doubts,
   faults,
+  repeatedName: (name: string) => `More than one member is named \`${name}\`. Each needs a name of its own.`,
   lookalike: (character: string) =>
     ` The text has \`${character}\`, which only looks like its ASCII counterpart.`,
   line: (number: number) => `Line ${number}`,

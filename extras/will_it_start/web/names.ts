@@ -2,7 +2,7 @@
 // of pasted lines that the member was read from.
 
 import { visible } from "#core/etcd/flags/stray_characters.ts";
-import type { Check, CheckedMember } from "../core/check.ts";
+import { type Check, type CheckedMember, hasNamesake } from "../core/check.ts";
 import { type Band, bandsOf } from "../core/marks.ts";
 import { withoutUnresolvedMarks } from "../core/paste/traced.ts";
 import type { CheckStrings } from "./en.ts";
@@ -30,9 +30,11 @@ export function labelOf({ name, settings, launch }: CheckedMember, { bands }: Ch
   return launch.doubt === undefined ? bands.unnamed : bands.unclear;
 }
 
-/** Its name, or else its place, such as "the second member". */
+/** Its name or, if that does not identify it, its place, such as "the second member". */
 export function nameOf(member: CheckedMember, { members }: Check, text: CheckStrings): string {
-  if (member.settings.has("name")) return labelOf(member, text);
+  if (member.settings.has("name") && member.name !== "" && !hasNamesake(member, members)) {
+    return labelOf(member, text);
+  }
   return text.unnamed(members.indexOf(member) + 1, members.length);
 }
 

@@ -3,11 +3,11 @@
 
 import { visible } from "#core/etcd/flags/stray_characters.ts";
 import type { Doubt } from "../core/cannot_tell.ts";
-import { type Check, type CheckedMember, exits, serves } from "../core/check.ts";
+import { type Check, type CheckedMember, exits, repeatsName, serves } from "../core/check.ts";
 import { type Correction, isComplete } from "../core/correction/correction.ts";
 import { lacksName } from "../core/member/judge_member.ts";
 import type { CheckStrings } from "./en.ts";
-import { nameOf, quotable } from "./names.ts";
+import { labelOf, nameOf, quotable } from "./names.ts";
 
 export function verdictOf(check: Check, text: CheckStrings): string {
   const { verdict, list } = text;
@@ -66,7 +66,8 @@ export function resultOf(member: CheckedMember, check: Check, text: CheckStrings
   const { results, summaries } = text;
   if (joinsEarly(member)) return { kind: "flawed", sentence: results.exitsIfEarly };
   if (exits(member)) {
-    return { kind: "exits", sentence: results.exits(summaries[fault!.kind]) };
+    const summary = repeatsName(member, check.members) ? results.repeatsName : summaries[fault!.kind];
+    return { kind: "exits", sentence: results.exits(summary) };
   }
   if (fault !== null) {
     const isKnownToStart = check.doubt === null || check.doubt.kind === "missing";
@@ -94,16 +95,17 @@ const LOOKALIKE = /[“”‘’–—，：＝\u00a0\u3000\u200b]/;
 export function reasonOf(check: Check, text: CheckStrings): string {
   const [first] = check.culprits;
   if (first === undefined) return "";
+  if (repeatsName(first, check.members)) return text.repeatedName(quotable(first.name));
   const { kind, flag, value, other } = first.fault!;
   const name = nameOf(first, check, text);
   const reason = text.faults[kind]({
     name,
     flag: quotable(flag),
     value: quotable(value),
-    other: quotable(other),
+    other: kind === "portInUse" && other === first.name ? name : quotable(other),
   });
   // A description such as "the second member" needs a capital at the start of a sentence. A real name must not get one.
-  const beginsWithDescription = !first.settings.has("name") && reason.startsWith(name);
+  const beginsWithDescription = name !== labelOf(first, text) && reason.startsWith(name);
   const sentence = beginsWithDescription ? reason[0]!.toUpperCase() + reason.slice(1) : reason;
   if (lacksName(first.launch) && (flag === "name" || kind === "defaultList")) {
     return sentence + text.unitMayName;

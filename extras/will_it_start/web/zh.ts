@@ -65,6 +65,7 @@ const summaries: CheckStrings["summaries"] = {
   noClientUrl: "没有公布客户端地址",
   noCertificate: "没有证书",
   bareVariable: "没有证书",
+  badPort: "端口大于 65535",
   foreignAddress: "监听了不属于自己的地址",
   sameName: "它是另一个成员的副本",
   portInUse: "端口已被占用",
@@ -150,6 +151,9 @@ const clues: CheckStrings["clues"] = {
   },
 };
 
+const cutByOperator = (operator: string) =>
+  `shell 读到 \`${operator}\` 就结束了命令，etcd 收不到后面的部分。地址之间要用逗号分隔。`;
+
 export const checkZh: CheckStrings = {
   title: "能启动吗？",
   paste: "粘贴每台机器的配置。",
@@ -181,6 +185,7 @@ export const checkZh: CheckStrings = {
     warned: (summary) => `即使能启动，也有问题：${summary}。`,
     ifEmpty: (summary) => `仅在磁盘为空时有问题：${summary}。`,
     exits: (summary) => `会退出：${summary}。`,
+    repeatsName: "它和另一个成员重名",
     exitsIfEarly: "在其他成员就绪前启动会退出，之后启动则能加入。",
     unknown: "无法判断。",
     missing: "缺少配置。",
@@ -260,6 +265,7 @@ export const checkZh: CheckStrings = {
     image: (image) => `结果取决于镜像 \`${image}\` 如何启动 etcd。`,
     release: (release) => `文本提到 etcd ${release}，请选择一个版本来检查。`,
     setting: (flag) => `这项检查不涵盖 \`${flag}\` 的这种用法。`,
+    port: (url) => `\`${url}\` 的端口大于 65535，无法连接。`,
     resolve: (name) => `结果取决于 \`${name}\` 解析到哪个地址。`,
     address: (host) => `结果取决于机器有哪些地址。只有网卡上有 \`${host}\`，etcd 才能监听它。`,
     certificates: (name) => `结果取决于 ${name} 的证书能否通过验证。`,
@@ -272,8 +278,10 @@ export const checkZh: CheckStrings = {
   },
   faults: {
     spacedBackslash: ({ value }) => `反斜杠后面有${BLANKS[value] ?? "不可见字符"}，命令在这一行就结束了。`,
-    cut: () =>
-      "命令到这里就结束了，etcd 收不到下面的参数。除最后一行外，每行末尾都要有反斜杠，中间也不能夹注释。",
+    cut: ({ value }) =>
+      value
+        ? cutByOperator(value)
+        : "命令到这里就结束了，etcd 收不到下面的参数。除最后一行外，每行末尾都要有反斜杠，中间也不能夹注释。",
     container: ({ name, value, other }) =>
       `端口 ${value} 已被 ${other} 占用，Docker 无法再为 ${name} 映射它。`,
     notYaml: ({ value }) => `\`${value}\` 需要半角冒号，后面还要有空格，否则文件不是合法的 YAML。`,
@@ -281,6 +289,7 @@ export const checkZh: CheckStrings = {
     noValue: ({ flag }) => `\`--${flag}\` 缺少值。`,
     strayWord({ value }) {
       if (value.trim() === "") return "反斜杠让它后面的空格成了一个词，而这不是参数。";
+      if (value === "=") return "`=` 两边的空格把这项配置拆成了几个词，请去掉空格。";
       if (/^[A-Z]\w+=/.test(value)) return `反斜杠把 \`${value}\` 接进了命令。`;
       if (/^(true|false)$/.test(value)) {
         return `开关参数的值要写在等号后面，否则 \`${value}\` 就成了多余的词。`;
@@ -299,6 +308,7 @@ export const checkZh: CheckStrings = {
     noCertificate: ({ value, other }) =>
       `\`${value}\` 需要证书：请设置 \`${other}cert-file\` 和 \`${other}key-file\`，或 \`${other}auto-tls\`。在 YAML 里，它们要写在 \`transport-security\` 小节下。`,
     bareVariable: ({ value }) => `\`${value}\` 没有值，等于没有设置，https 端口因此没有证书。`,
+    badPort: ({ value }) => `etcd 无法监听 \`${value}\`：端口最大是 65535。`,
     foreignAddress: ({ name, value }) => `${name} 监听 \`${value}\`，但它所在的机器或容器没有这个地址。`,
     sameName: ({ value }) => `这是 ${value} 的配置的副本。每个成员都要有自己的名字和地址。`,
     portInUse: ({ name, value, other }) =>
@@ -319,7 +329,7 @@ export const checkZh: CheckStrings = {
       `没有名字和列表时，etcd 认为这个成员在 \`localhost\`，它公布的却是 \`${other}\`。`,
     walDir: ({ value }) =>
       `etcd 创建日志时会清空 \`${value}\`，连自己的数据也一起删掉。\`wal-dir\` 需要单独的目录。`,
-    lostFlags: () => "命令到这里就结束了，etcd 收不到下面的参数。",
+    lostFlags: ({ value }) => value ? cutByOperator(value) : "命令到这里就结束了，etcd 收不到下面的参数。",
     urlNotListed: ({ name, value, other }) =>
       `${name} 公布的地址是 \`${other}\`，\`initial-cluster\` 里${
         value ? `写的却是 \`${value}\`` : "却没有成员用这个地址"
@@ -353,6 +363,7 @@ export const checkZh: CheckStrings = {
       `其他成员通过宿主机的 ${value} 端口连接 ${name}，但容器没有映射这个端口。`,
     noRoute: ({ name, value }) => `通过 \`${value}\` 连不到 ${name} 的容器，请检查它的网络、名字和地址。`,
   },
+  repeatedName: (name) => `不止一个成员叫 \`${name}\`。每个成员都要有自己的名字。`,
   lookalike: (character) => `文本里的 \`${character}\` 不是 ASCII 字符，只是看起来像。`,
   line: (number) => `第 ${number} 行`,
   warning: (number) => `警告：第 ${number} 行`,

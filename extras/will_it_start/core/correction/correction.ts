@@ -2,10 +2,11 @@
 // evidence in the paste, and it is checked like a new paste: the start must get further, and no member may be worse off.
 
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
-import { type Check, checkPaste } from "../check.ts";
+import { type Check, checkPaste, repeatsName } from "../check.ts";
 import type { FaultKind } from "../fault.ts";
 import { linesAt } from "../marks.ts";
 import { ADVERTISE_PEER, INITIAL_CLUSTER, type Member, textOf } from "../member/member.ts";
+import { listedNameOf } from "../member/own_entry.ts";
 import { isKnown } from "../paste/traced.ts";
 import { withCopies } from "./copies.ts";
 import { type Change, narrowEdits, settingEdits } from "./edits.ts";
@@ -41,6 +42,10 @@ export function correctionOf(
   picked: SetupRelease | null = null,
 ): Correction | null {
   if (check.culprits.length === 0 || isOverriddenByData(check)) return null;
+  // If the list repeats the name too, nothing shows the other name, and dropping an entry would lose a member.
+  if (check.culprits.some((one) => repeatsName(one, check.members) && listedNameOf(one) === one.name)) {
+    return null;
+  }
   let best: Correction | null = null;
   let toBeat = check;
   const needsEmptyData = changesIdentity(check);

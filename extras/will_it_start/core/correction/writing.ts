@@ -9,7 +9,7 @@ import type { CheckedMember } from "../check.ts";
 import type { Fault } from "../fault.ts";
 import { flagsOf } from "../member/etcd_flags.ts";
 import { INITIAL_CLUSTER, URL_FLAGS } from "../member/member.ts";
-import { valuesOf } from "../paste/launch.ts";
+import { OPERATOR_IN_LIST, valuesOf } from "../paste/launch.ts";
 import { endOf, startOf } from "../paste/traced.ts";
 import { removal } from "./edits.ts";
 import type { Proposal } from "./proposal.ts";
@@ -65,7 +65,7 @@ function syntaxEdits(faulty: FaultyMember): Edit[] {
       return member.launch.spacedBackslashes!.map(({ surplus }) => ({ ...surplus, text: "" }));
     case "cut":
     case "lostFlags":
-      return backslashEdits(text, at + 1);
+      return member.launch.cutBy ? commaEdits(faulty) : backslashEdits(text, at + 1);
     case "notYaml":
       return member.launch.file!.brokenKeys.map((key) => ({
         from: endOf(key) - 1,
@@ -95,6 +95,13 @@ function syntaxEdits(faulty: FaultyMember): Edit[] {
     default:
       return [];
   }
+}
+
+function commaEdits({ text, member: { launch: { span } } }: FaultyMember): Edit[] {
+  return [...text.slice(span.from, span.to).matchAll(OPERATOR_IN_LIST)].map(({ 0: operator, index }) => {
+    const from = span.from + index;
+    return { from, to: from + operator.length, text: "," };
+  });
 }
 
 /** The rest of the line, with its backslash if it has one, and any blank lines after it. */
@@ -130,6 +137,7 @@ function spellingEdits({ text, member, release }: FaultyMember): Edit[] {
 
 /** A line of a unit file, such as `Restart=always`. */
 const DIRECTIVE = /^[A-Z]\w+=/;
+const ENDS_IN_PORT = /:\d+$/;
 const CONTINUATION = /[ \t]*\\+/;
 
 /** Fixes the gap before a word that is no flag. */
@@ -142,11 +150,17 @@ function gapEdits({ text, member }: FaultyMember, stray: Fault): Edit[] {
   if (previousEnd === undefined || wordStart < previousEnd) return [];
   const gap = { from: previousEnd, to: wordStart };
 
+  // `--name = a` and `a = URL` lose both spaces.
+  const next = args[index + 1]?.written;
+  if (word === "=" && next) return [{ from: previousEnd, to: next.from, text: "=" }];
+  if (previousWord === "=") return [];
   // `--client-cert-auth true` becomes `--client-cert-auth=true`.
   if (word === "true" || word === "false") return [{ ...gap, text: "=" }];
   // `a=URL, b=URL` and `--name= a` lose their space.
-  const splitsValue = previousWord.endsWith(",") || previousWord.endsWith("=") || word.startsWith(",");
+  const splitsValue = previousWord.endsWith(",") || previousWord.endsWith("=") || /^[,=]/.test(word);
   if (splitsValue) return [{ ...gap, text: "" }];
+  // `a=URL b=URL` lacks its comma.
+  if (ENDS_IN_PORT.test(previousWord) && word.includes("://")) return [{ ...gap, text: "," }];
   // A backslash after the last flag has pulled in the next line of the unit.
   if (DIRECTIVE.test(word)) return [{ ...gap, text: text.slice(gap.from, gap.to).replace(CONTINUATION, "") }];
   return [];

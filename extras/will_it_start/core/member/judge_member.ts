@@ -116,7 +116,7 @@ function blameLostFlags(judgement: Judgement, launch: Launch): Judgement {
   if (launch.cutAt === undefined) return judgement;
   const at = launch.cutAt - 1;
   if (!isCertain({ kind: "lostFlags", flag: "" }, judgement.doubts)) {
-    return { exit: null, warning: null, doubts: [doubt("backslash", "", at)] };
+    return { exit: null, warning: null, doubts: [doubt(launch.cutBy ? "syntax" : "backslash", "", at)] };
   }
-  return { ...judgement, warning: fault("lostFlags", { places: [at] }) };
+  return { ...judgement, warning: fault("lostFlags", { value: launch.cutBy ?? "", places: [at] }) };
 }

@@ -25,12 +25,20 @@ import {
   placesOf,
   textOf,
 } from "./member.ts";
+import { urlBeyondPorts } from "./values.ts";
 
 const HEARTBEATS_PER_ELECTION_MIN = 5;
 const ELECTION_MS_MAX = 50_000;
 
-/** The reasons for which etcd exits before it opens a port. */
-export const CONFIG_CHECKS = [bindNameFault, methodFault, timeoutFault, clientUrlFault, certificateFault];
+/** The reasons for which etcd exits before it has opened a port. */
+export const CONFIG_CHECKS = [
+  bindNameFault,
+  methodFault,
+  timeoutFault,
+  clientUrlFault,
+  certificateFault,
+  portRangeFault,
+];
 
 function bindNameFault(member: Member): Fault | null {
   for (const flag of LISTEN_FLAGS) {
@@ -104,6 +112,14 @@ function certificateFault(member: Member): Fault | null {
     if (bare) return fault("bareVariable", { flag, value: bare.text, places: [startOf(bare)], log });
     const places = placesOf(member, flag);
     return fault("noCertificate", { flag, value: httpsUrl.url, other: prefix, places, log });
+  }
+  return null;
+}
+
+function portRangeFault(member: Member): Fault | null {
+  for (const flag of LISTEN_FLAGS) {
+    const value = urlBeyondPorts(textOf(member, flag));
+    if (value) return fault("badPort", { flag, value, places: placesOf(member, flag), log: "invalid port" });
   }
   return null;
 }

@@ -109,6 +109,13 @@ class SettingsReader {
       this.faults.push(fault("unknownFlag", { flag, other: this.#release, places: [at], log }));
       return 1;
     }
+    const [equalsSign, spacedValue] = args.slice(index + 1, index + 3);
+    if (!head.endsWith("=") && equalsSign?.text === "=" && spacedValue && !FLAG.test(spacedValue.text)) {
+      // etcd refuses `--name = db1`. The value is still read as meant, so that the member keeps its name.
+      this.faults.push(fault("strayWord", { value: "=", places: [at, startOf(equalsSign)] }));
+      this.#tried(() => this.#set({ flag, type }, { source: "flag", value: spacedValue, at }), flag);
+      return 3;
+    }
     // The value is after `=`, or in the next word. A boolean flag alone means true.
     const hasEqualsSign = head.endsWith("=");
     const isOneWord = hasEqualsSign || type === "boolean";

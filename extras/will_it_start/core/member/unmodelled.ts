@@ -17,7 +17,7 @@ import {
   textOf,
   URL_FLAGS,
 } from "./member.ts";
-import { isTrue } from "./values.ts";
+import { isTrue, urlBeyondPorts } from "./values.ts";
 
 /** Text settings that are modelled, or that have no effect on a start. */
 const UNDERSTOOD = `name initial-cluster initial-cluster-state initial-cluster-token discovery discovery-srv
@@ -59,6 +59,10 @@ export function unmodelledDoubts(member: Member, release: SetupRelease): Doubt[]
     ...doubt("setting", flag, placeOf(member, flag)),
     flag,
   }));
+  for (const flag of [...URL_FLAGS, INITIAL_CLUSTER]) {
+    const url = urlBeyondPorts(textOf(member, flag));
+    if (url) doubts.push({ ...doubt("port", url, placeOf(member, flag)), flag });
+  }
   for (const flag of unusualCertificateFlags(member)) {
     doubts.push({ ...doubt("certificates", member.name, placeOf(member, flag)), flag });
   }

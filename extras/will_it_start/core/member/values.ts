@@ -54,13 +54,20 @@ export function urlsError(urls: readonly string[], at: number): string | undefin
 /** A socket, or a URL with a user, a query, a fragment or an escape. */
 const UNUSUAL_URL = /^unix\S*$|^http\S*[@?#%]\S*$/;
 /** Such as `http://db1:2380/path`, and also without its port or path. */
-const HTTP_URL = /^https?:\/\/[\w.-]+(?::(?<port>\d+)(?<path>\/\S*)?)?$/;
+const HTTP_URL = /^https?:\/\/[\w.-]+(?::\d+(?<path>\/\S*)?)?$/;
 const PORT_MAX = 65_535;
+/** The `2380` of `http://db1:2380`. */
+const PORT = /(?<=:)\d+$/;
+
+/** The first URL of a list whose port does not exist. etcd parses it, and fails only when it listens or dials. */
+export function urlBeyondPorts(list: string): string | undefined {
+  return list.split(",").find((url) => Number(PORT.exec(url.trim())?.[0]) > PORT_MAX);
+}
 
 function urlError(text: string, at: number): string | undefined {
   const parts = HTTP_URL.exec(text)?.groups;
-  if (UNUSUAL_URL.test(text) || Number(parts?.port) > PORT_MAX) throw new CannotTell("setting", text, at);
-  const isParsed = !("why" in parseUrl(text));
+  if (UNUSUAL_URL.test(text)) throw new CannotTell("setting", text, at);
+  const isParsed = !("why" in parseUrl(text.replace(PORT, "0")));
   // etcd refuses the final slash that Flotilla allows.
   if (parts?.path !== undefined || (isParsed && text.endsWith("/"))) return "URL must not contain a path";
   if (isParsed) return undefined;

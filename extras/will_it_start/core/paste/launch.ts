@@ -34,6 +34,8 @@ export interface Launch {
   readonly host?: string;
   /** The offset at which a line lacks its backslash, so that the flags after it are lost. */
   readonly cutAt?: number;
+  /** The shell's operator at that offset, if it ends the command and no line break does. */
+  readonly cutBy?: string;
   /** The backslashes that a blank disables. The other fields are read as if they continued their lines. */
   readonly spacedBackslashes?: readonly SpacedBackslash[];
   /** The command runs Flotilla's member, which accepts more than etcd. */
@@ -147,10 +149,14 @@ export function unreadableStarter(span: Span, doubt: Doubt): Starter {
   return starterOf(unreadableLaunch(span, doubt));
 }
 
+/** A `;`, `&` or `|` in place of the comma in `a=http://db1:2380,b=http://db2:2380`. `NAME=` begins a new command. */
+export const OPERATOR_IN_LIST =
+  /(?<=:\d{1,6})[;&|] ?(?:\\\n *)?(?=(?![A-Z_]{1,80}=)(?:[\w.-]{1,80}=)?https?:\/\/)/g;
+
 /** Changes each launch of a starter. An earlier `cutAt` or doubt stays, because it explains the later ones. */
 export function amendedStarter(
   starter: Starter,
-  change: Partial<Pick<Launch, "span" | "cutAt" | "doubt">>,
+  change: Partial<Pick<Launch, "span" | "cutAt" | "cutBy" | "doubt">>,
 ): Starter {
   const amend = (launch: Launch): Launch => ({
     ...change,

@@ -11,6 +11,7 @@ import {
   amendedStarter,
   hasSetting,
   isEtcdVariable,
+  OPERATOR_IN_LIST,
   type PastedFile,
   type Starter,
   unreadableStarter,
@@ -213,8 +214,11 @@ class Reader {
     const form = block.kind === "procfile" ? "procfile" : "shell";
     const starters = startersOf({ words, env }, { form, span, host, budget: this.#shell.budget });
     if (starters.length > 0) {
-      this.#addStarters(starters, block.doubt);
-      this.#previous = { block, end: words.at(-1)!.written?.to ?? span.to };
+      const end = words.at(-1)!.written?.to ?? span.to;
+      const cutBy = matches(block.text, OPERATOR_IN_LIST).find((one) => startOf(one) === end)?.text[0];
+      const amended = starters.map((one) => cutBy ? amendedStarter(one, { cutAt: end, cutBy }) : one);
+      this.#addStarters(amended, block.doubt);
+      this.#previous = cutBy ? null : { block, end };
       return;
     }
     this.#previous = null;
