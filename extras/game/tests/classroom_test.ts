@@ -114,10 +114,10 @@ Deno.test("Raft answers at once for a lost phone, and for a silent one when its 
   classroom.answer(silent!.id, silent!.ticket, false);
 
   const votes = gamesOf(classroom)[0]!.answers.slice(0, 4);
-  assert.deepEqual(votes.map(({ isPlayers, yes }) => [isPlayers, yes]).slice(2), [[false, true], [
-    false,
-    true,
-  ]]);
+  assert.deepEqual(votes.map(({ isPlayers, yes }) => [isPlayers, yes]).slice(2), [
+    [false, true],
+    [false, true],
+  ]);
   const view = classroom.viewOf(silent!.id);
   assert.equal(view.kind === "playing" && view.missed, silent!.question);
 });
@@ -169,6 +169,16 @@ Deno.test("a discussion counts phones and clusters, and shows what followed from
   assert.deepEqual([yes!.count, yes!.cluster, yes!.game.harm?.kind], [5, 0, "lost"]);
   assert.deepEqual([no!.count, no!.cluster, no!.game.harm], [7, 5, null]);
   assert.ok(classroom.tables.every(({ game, shown }) => shown.atMs === game.nowMs));
+});
+
+Deno.test("a discussion opens on the answer that lost the write, although another was wrong more often", () => {
+  const classroom = classroomWith(15);
+  classroom.start("fit");
+
+  play(classroom, 120_000, () => true);
+  const [topic] = discussionTopics(gamesOf(classroom));
+
+  assert.equal(findConsequence(gamesOf(classroom), topic!, true).game.harm?.kind, "lost");
 });
 
 Deno.test("hides tallies and clusters below five answers, but still shows the consequences", () => {

@@ -37,7 +37,10 @@ export function tallyAnswers(answers: readonly boolean[]): Tally | null {
   return answers.length < COUNTED_MIN ? null : { yes, no: answers.length - yes };
 }
 
-/** Lists the closed questions, ranked by wrong answers. Unsafe answers weigh more. */
+/**
+ * Lists the closed questions. Those whose answer caused a violation come first. The rest of the order is by wrong
+ * answers, of which unsafe ones weigh more.
+ */
 export function discussionTopics(games: readonly Game[]): readonly Topic[] {
   const open = new Set(games.flatMap((game) => game.open.map(topicKey)));
   const byKey = Map.groupBy(games.flatMap((game) => game.answers), ({ question }) => topicKey(question));
@@ -51,7 +54,10 @@ export function discussionTopics(games: readonly Game[]): readonly Topic[] {
     const count = tally?.[wrong ? "yes" : "no"] ?? 0;
     return gradeAnswer(question, wrong) === "unsafe" ? 3 * count + 2 : count;
   };
-  return topics.sort((a, b) => weightOf(b) - weightOf(a));
+  const deciding = games.flatMap((game) => game.harm ? explainOutcome(game).deciding : []);
+  const harmfulKeys = new Set(deciding.map(({ question }) => topicKey(question)));
+  const harmOf = ({ key }: Topic) => Number(harmfulKeys.has(key));
+  return topics.sort((a, b) => harmOf(b) - harmOf(a) || weightOf(b) - weightOf(a));
 }
 
 /**
