@@ -8,9 +8,13 @@ import type { ClusterEvent } from "#core/cluster/events.ts";
 import { galleryFile, galleryRecord } from "#core/cluster/timeline/gallery/mod.ts";
 import { type RunOrigin, SimRun } from "#core/cluster/timeline/run.ts";
 import { rangeRequest } from "#core/member/kv/requests.ts";
+import { en } from "#web/text/en.ts";
+import { zh } from "#web/text/zh.ts";
 import { divergenceOf } from "#web/watch/state/runs/divergence.ts";
+import { divergenceCaptions } from "#web/watch/text/event_name.ts";
 import { ARCHIVE_COUNT_MAX, keepByTime } from "#workers/browser/event_log.ts";
 import { eventOf } from "#workers/browser/simulated/sim_events.ts";
+import { SimPicture } from "#workers/browser/simulated/sim_picture.ts";
 
 /** A run as the comparison reads it, and as the oracle does. */
 class Side {
@@ -20,10 +24,14 @@ class Side {
   readonly #responses: unknown[] = [];
 
   constructor({ plan, actions = [] }: RunOrigin, pressId = 1) {
-    this.run = new SimRun({ plan, actions }, {
-      onEvent: (event) => keepByTime(this.archive, eventOf(event, (id) => id, { id: pressId, isLast: true })),
-      onResponse: (...response) => void this.#responses.push(response),
-    });
+    this.run = new SimRun(
+      { plan, actions },
+      {
+        onEvent: (event) =>
+          keepByTime(this.archive, eventOf(event, (id) => id, { id: pressId, isLast: true })),
+        onResponse: (...response) => void this.#responses.push(response),
+      },
+    );
   }
 
   get frame() {
@@ -78,6 +86,11 @@ for (const { key } of BROKEN_RULES) {
       assert.equal(divergenceOf(whole!, mine!)?.atMs ?? Infinity, saidMs, "with the sides swapped");
     }
     assert(outcomesMs < Infinity);
+    const frame = new SimPicture().of(mine!.run, { events: [], clock: {} as never });
+    for (const text of [en, zh]) {
+      const [own, beside] = divergenceCaptions(divergenceOf(mine!, whole!)!, frame, text);
+      assert.notEqual(own, beside, "each side has a caption of its own");
+    }
   });
 }
 

@@ -26,6 +26,8 @@ pageTest(
 
     await page.locator("[data-rule=oneVotePerTerm] a").click();
     await page.waitForSelector("[data-open=oneVotePerTerm]");
+    // The question's two candidates, and the third member's vote, have raised every term.
+    await expect(page.locator("[data-open] figure")).toHaveText(/^\s*2\s*2\s*2\s*1/);
     await assertShown(() => page.locator("[data-act=run]").isDisabled(), true, "nothing runs before a guess");
     await page.locator('[data-open] input[value="A"]').check();
     await page.locator("[data-act=run]").click();
@@ -40,6 +42,7 @@ pageTest(
     await expect(freeze).toHaveText(/You said A\. The answer is B\.[\s\S]*the third member's/, {
       useInnerText: true,
     });
+    await expect(freeze).toHaveText(/replaced by\s*return true;/);
     const halves = page.locator("[data-twin] .half h2");
     await expect(halves).toHaveText([runsEn.withoutRule, runsEn.withRule], { useInnerText: true });
     await expect(page.locator("[data-parting]")).toHaveText(/The runs differ from 0\.[1-9]/, {

@@ -21,8 +21,11 @@ interface Props {
   readonly text: GalleryStrings;
 }
 let { rule, record, text }: Props = $props();
-/** The still shows the cluster this long before the end of the run, or after a later fault that the question names. */
-const BEFORE_MS = 40;
+/**
+ * The still shows the cluster this long before the end of the run, or after a later fault that the question names.
+ * That is less than an election takes, so its candidates are in the picture.
+ */
+const BEFORE_MS = 10;
 
 const page = getPage();
 const words = $derived(text.rules[rule.key]);

@@ -51,8 +51,8 @@ export const galleryEn = {
   failed: (why: string) => `This run could not be opened: ${why}.`,
   code: "The rule in the code, and the code without it",
   function: "function",
-  kept: "kept",
-  out: "removed",
+  kept: "the rule",
+  out: "replaced by",
   groups: {
     votes: "Votes",
     terms: "Terms",

@@ -33,8 +33,8 @@ export const galleryZh: GalleryStrings = {
   failed: (why) => `这次运行打不开：${why}。`,
   code: "代码里的这条规则，以及拿掉之后的样子",
   function: "函数",
-  kept: "保留",
-  out: "拿掉",
+  kept: "规则",
+  out: "替换为",
   groups: {
     votes: "投票",
     terms: "任期",

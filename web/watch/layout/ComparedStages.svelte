@@ -2,8 +2,7 @@
 // Shows two runs with a common history side by side, and says where they diverge.
 import { getSession } from "../state/session.ts";
 import { divergenceOf } from "../state/runs/divergence.ts";
-import { eventName } from "../text/event_name.ts";
-import type { ClusterEvent } from "#core/cluster/events.ts";
+import { divergenceCaptions } from "../text/event_name.ts";
 import type { Lane } from "../model/lane.ts";
 import BesideStage from "./BesideStage.svelte";
 import LogMatrix from "../parts/log/LogMatrix.svelte";
@@ -50,8 +49,7 @@ const form = $derived(
       ? "phone"
       : "embed",
 );
-const name = (event: ClusterEvent | null) =>
-  event === null ? text.nothing : eventName(event, display.frame, page.text);
+const captions = $derived(parting && divergenceCaptions(parting, display.frame, page.text));
 </script>
 
 {#if beside}
@@ -71,7 +69,7 @@ const name = (event: ClusterEvent | null) =>
       <header>
         <h2>{called(player.lane)}</h2>
         <p class="sub">
-          {#if parting}{name(parting.mine)}{/if}
+          {captions?.[0]}
         </p>
       </header>
       <Stage {form} run={called(player.lane)} />
@@ -81,7 +79,7 @@ const name = (event: ClusterEvent | null) =>
       <header>
         <h2>{called(beside)}</h2>
         <p class="sub">
-          {#if parting}{name(parting.other)}{/if}
+          {captions?.[1]}
         </p>
       </header>
       {#key beside}<BesideStage lane={beside} {form} run={called(beside)} />{/key}
