@@ -61,9 +61,8 @@ export const MOMENT_CLAIMS: Readonly<Record<string, (now: PlayedRun, end: Played
     "one round of votes": end.leaders === "2" && end.view(2).term === now.view(1).term + 1,
   }),
   "an-entry-given-up": (now, end) => ({
-    "x=2 is only on the old leader's disk": now.at(now.run.nowMs - 1).holders("x=2") === "1",
-    "The new leader's entries are replacing it": now.holders("x=2") === "" &&
-      now.view(1).durableIndex < now.view(1).lastIndex,
+    "x=2 is only on the old leader's disk": now.holders("x=2") === "1",
+    "The new leader's entries are about to replace it": end.at(now.run.nowMs + 1).holders("x=2") === "",
     "infra1's disk: the old record is still there": walOf(end, 1).length > walOf(now, 1).length &&
       walOf(end, 1).startsWith(walOf(now, 1)),
   }),

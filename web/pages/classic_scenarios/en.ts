@@ -86,7 +86,7 @@ export const momentsEn = {
     },
     "an-entry-given-up": {
       title: "An overwritten entry",
-      sentence: "x=2 is only on the old leader's disk. The new leader's entries are replacing it.",
+      sentence: "x=2 is only on the old leader's disk. The new leader's entries are about to replace it.",
       watch:
         "Let it run, and open infra1's disk: the old record is still there. A later record marks it as replaced.",
     },

@@ -64,7 +64,7 @@ export const momentsZh: MomentsStrings = {
     },
     "an-entry-given-up": {
       title: "被放弃的日志条目",
-      sentence: "x=2 只在旧领导者的磁盘上，正被新领导者的条目取代。",
+      sentence: "x=2 只在旧领导者的磁盘上，即将被新领导者的条目取代。",
       watch: "让它继续运行，再打开 infra1 的磁盘：旧记录还在，后面的记录把它标记为已取代。",
     },
     "figure-7": {

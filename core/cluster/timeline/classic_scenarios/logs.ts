@@ -23,7 +23,8 @@ export const overwritten = moment("an-entry-given-up", { size: 3, rules: "etcd",
   builder.hold([1, 3]);
   builder.restart(1);
   builder.untilEvent("infra1 gives its entry up", 1, ({ kind }) => kind === "overwritten");
-  builder.moment();
+  // The entry is still in the log, and the append that replaces it is about to arrive.
+  builder.moment({ earlierMs: 1 });
   builder.wait(300);
 });
 

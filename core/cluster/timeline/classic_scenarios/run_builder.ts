@@ -206,8 +206,8 @@ export class RunBuilder {
   }
 
   /** Marks the moment at which the page opens the run. Later steps are still ahead then. */
-  moment(): void {
-    this.#momentMs = this.run.nowMs;
+  moment({ earlierMs = 0 } = {}): void {
+    this.#momentMs = this.run.nowMs - earlierMs;
     // Later actions must come after the moment, so that a run opened there does not include them yet.
     this.#tick();
   }

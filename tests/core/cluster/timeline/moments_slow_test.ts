@@ -131,6 +131,7 @@ Deno.test("leadership is transferred before any election timer runs out", () => 
 
 Deno.test("discarded entry: it was on the leader's disk, but was never committed", () => {
   const run = momentRun("an-entry-given-up");
+  run.advanceTo(run.nowMs + 1);
   const events = eventsOf(run, 1);
   const lost = events.findLast(({ kind }) => kind === "overwritten");
   assert.ok(lost?.kind === "overwritten");
