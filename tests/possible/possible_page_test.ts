@@ -6,6 +6,7 @@ import type { FlotillaConsole } from "#web/watch/layout/console/console_api.ts";
 import { possible } from "#workers/tools/possible/main.ts";
 import { pageTest } from "../support/in_process.ts";
 import { alertsOf } from "../support/page_parts.ts";
+import { expect } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -15,6 +16,7 @@ pageTest(
   async ({ page, url }) => {
     await page.goto(`${url}#/possible?logs=1 1/1 1/-`);
     await page.waitForSelector("[data-verdict=possible]");
+    await expect(page.getByRole("button", { name: "Undo" })).toBeDisabled();
 
     await page.locator("[data-cell='1 0']").click();
     await page.keyboard.type("2");
@@ -28,6 +30,15 @@ pageTest(
     await page.waitForSelector("[data-verdict=impossible]");
   },
 );
+
+pageTest("empty logs get a verdict once they have a leader", "blank", async ({ page, url }) => {
+  await page.goto(`${url}#/possible?logs=-/-/-`);
+  await page.getByText("Enter a term, or open a figure.").waitFor();
+
+  for (const name of ["infra1 leader", "infra2 leader"]) await page.getByLabel(name).click();
+
+  await page.getByText(/is a stale leader from term 1/).waitFor();
+});
 
 pageTest(
   "playing the steps produces the requested logs",

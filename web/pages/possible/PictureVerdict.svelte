@@ -35,7 +35,9 @@ const BROKEN = {
 } as const satisfies Record<string, BrokenRuleKey | null>;
 const verdict = $derived(drawing.verdict);
 const near = $derived(drawing.near);
-const isEmpty = $derived(drawing.picture.logs.every((log) => log.length === 0));
+const isEmpty = $derived(
+  drawing.picture.leads.length === 0 && drawing.picture.logs.every((log) => log.length === 0),
+);
 const changed = $derived(
   (near?.changes ?? []).flatMap((change) =>
     "follows" in change || change.term === null ? [] : [[change.member, change.index - 1] as const],

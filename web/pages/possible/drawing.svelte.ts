@@ -34,6 +34,8 @@ export class Drawing {
   /** There is no verdict: the worker could not be loaded, or has failed. */
   hasFailed = $state(false);
   canUndo = $state(false);
+  /** The empty logs before the first picture were never shown, so Undo does not lead to them. */
+  #hasShown = false;
   readonly #undoStack: Picture[] = [];
   readonly #worker = new JobWorker<PictureJobs, ReachabilityVerdict>(startJudge);
 
@@ -45,7 +47,7 @@ export class Drawing {
 
   /** Opens the picture of an address, unless it is shown already. */
   show(picture: Picture): void {
-    if (pictureText(picture) !== pictureText(this.picture)) this.open(picture);
+    if (!this.#hasShown || pictureText(picture) !== pictureText(this.picture)) this.open(picture);
   }
 
   choose(row: number, column: number): void {
@@ -139,13 +141,14 @@ export class Drawing {
   }
 
   #change(picture: Picture): void {
-    this.#undoStack.push(this.picture);
+    if (this.#hasShown) this.#undoStack.push(this.picture);
     if (this.#undoStack.length > UNDO_STEPS_MAX) this.#undoStack.shift();
-    this.canUndo = true;
+    this.canUndo = this.#undoStack.length > 0;
     this.#show(picture);
   }
 
   #show(picture: Picture): void {
+    this.#hasShown = true;
     this.picture = picture;
     this.#check(picture);
   }
