@@ -1,14 +1,18 @@
 // A log repair is told step by step, slowly, and in the right order.
 
 import assert from "node:assert/strict";
+import { encodeMessage } from "#core/member/wire/peer_codec.ts";
+import { type Message, message } from "#core/member/raft/message.ts";
 import { en } from "#web/text/en.ts";
 import { requestsIn } from "#web/watch/model/recorded_requests.ts";
 import { waitOf } from "#web/watch/state/player/auto_pace.ts";
 import { captionOf } from "#web/watch/model/caption.ts";
 import { Player } from "#web/watch/state/player/player.svelte.ts";
 import { latestChanges } from "#web/watch/model/steps.ts";
+import { messageFacts } from "#web/watch/parts/stage/message_labels.ts";
 import { paperFields } from "#web/watch/parts/stage/paper_fields.ts";
 import stagedRepair from "#web/watch/state/stories/log_repair.ts";
+import { SimPicture } from "#workers/browser/simulated/sim_picture.ts";
 import { SimulatedTab } from "../support/simulated_tab/tab.ts";
 import { storyOf } from "./seen.ts";
 
@@ -58,4 +62,23 @@ Deno.test("an append's box has the paper's fields", async () => {
 
   const fields = paperFields(player.frame.flights.find(({ kind }) => kind === "append")!);
   assert.equal(fields.join(" "), "term,4 prevLogIndex,11 prevLogTerm,3 entries,[] leaderCommit,12");
+});
+
+Deno.test("the answer to an old leader is shown as a refusal, and a mismatch names its entry", () => {
+  using _tab = new SimulatedTab(1);
+  const { frame } = new Player(stagedRepair()), [from, to] = frame.members.map(({ id }) => id);
+  const shown = (fields: Partial<Message>) => {
+    const sent = encodeMessage(message({ kind: "appendReply", from, to, term: 4, ...fields }));
+    const flight = new SimPicture().sent(sent, { from, to, atMs: 0, isLost: true })!;
+    const [label] = messageFacts(frame, { flights: [flight], text: en });
+    return [label?.wordings[0], en.stage.summary(flight), paperFields(flight)[1]![1]];
+  };
+
+  assert.deepEqual(shown({}), ["no: old term", "rejected, term 4", "false"]);
+  assert.deepEqual(shown({ index: 7, reject: true }), [
+    "no: log mismatch",
+    "rejected: mismatch at 7",
+    "false",
+  ]);
+  assert.deepEqual(shown({ index: 7 }), ["has 7", "matches up to 7", "true"]);
 });

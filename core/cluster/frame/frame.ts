@@ -120,7 +120,10 @@ export interface ReportedQuorum {
 
 export interface MessageSummary {
   readonly term: number;
-  /** The entry before those that an append carries; the last one that a reply or a snapshot covers. */
+  /**
+   * The entry before those that an append carries; the last one that a reply or a snapshot covers. In a refusal, the
+   * entry that did not match, or 0 if it names none.
+   */
   readonly index: number;
   /** The term at `index`, in an append or a vote request. Left out where it was not reported. */
   readonly logTerm?: number;

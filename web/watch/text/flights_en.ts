@@ -23,7 +23,10 @@ export function entriesText({ index, entryCount }: MessageSummary): string {
 export const flightsEn: FlightStrings = {
   append: (m) =>
     `append ${m.entryCount === 0 ? `nothing new, commit ${m.commit}` : entriesText(m)}, term ${m.term}`,
-  appendReply: ({ index }, reject) => reject ? `rejected: mismatch at ${index}` : `matches up to ${index}`,
+  appendReply: ({ index, term }, reject) => {
+    if (!reject) return `matches up to ${index}`;
+    return index === 0 ? `rejected, term ${term}` : `rejected: mismatch at ${index}`;
+  },
   vote: ({ term }) => `vote request, term ${term}`,
   voteReply: ({ term }, reject) => reject ? `vote rejected, term ${term}` : `vote granted, term ${term}`,
   preVote: ({ term }) => `pre-vote request, term ${term}`,

@@ -10,7 +10,7 @@ import type { RunViolation } from "#core/cluster/violation.ts";
 import { putRequest, rangeRequest } from "#core/member/kv/requests.ts";
 import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import type { Member } from "#core/member/member.ts";
-import { SimRun } from "#core/cluster/timeline/run.ts";
+import { type RunListener, SimRun } from "#core/cluster/timeline/run.ts";
 import type { ExpectationKey } from "./milestones/expectations.ts";
 
 /** What the test expected did not happen, or an invariant broke. */
@@ -37,12 +37,16 @@ export class MilestoneTestRun {
   readonly run: SimRun;
   readonly #answers = new Map<number, ClientResponse>();
 
-  constructor(plan: ClusterPlan) {
-    this.run = new SimRun({ plan }, {
-      onResponse: (requestId, response) => {
-        this.#answers.set(requestId, response);
+  constructor(plan: ClusterPlan, listener: Pick<RunListener, "onSend"> = {}) {
+    this.run = new SimRun(
+      { plan },
+      {
+        ...listener,
+        onResponse: (requestId, response) => {
+          this.#answers.set(requestId, response);
+        },
       },
-    });
+    );
   }
 
   /** In the order of their names. */

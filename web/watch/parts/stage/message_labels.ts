@@ -50,9 +50,10 @@ function labelOf(flight: Flight, frame: ClusterFrame, { text: { stage } }: Label
       if (summary.entryCount === 0 || writesIn(flight, frame.members).length > 0) return [];
       return [text.entries(entriesText(summary), summary.entryCount)];
     case "appendReply":
-      if (reject) return no(stage.refusals.mismatch);
-      // A reply without an index only tells an old leader of a newer term.
-      return summary.index === 0 ? no(stage.refusals.newerTerm) : [text.has(summary.index)];
+      if (!reject) return summary.index === 0 ? [] : [text.has(summary.index)];
+      if (summary.index > 0) return no(stage.refusals.mismatch);
+      // Our Raft names no entry only to an old leader. A student's algorithm never gives its reason.
+      return no((frame.plan.learner?.kind ?? "rule") === "rule" ? stage.refusals.newerTerm : null);
     default:
       return [];
   }

@@ -15,7 +15,7 @@ export function paperFields({ kind, reject, summary }: Flight): readonly (readon
     voteReply,
     preVoteReply: voteReply,
     append: { term, prevLogIndex: index, prevLogTerm: logTerm, entries, leaderCommit },
-    appendReply: { term, success: !reject && index > 0 },
+    appendReply: { term, success: !reject },
     heartbeat: { term, leaderCommit },
     heartbeatReply: { term },
     snapshot: { term, lastIncludedIndex: index },
