@@ -57,6 +57,7 @@ export function* checkRule(code: RuleCode, options: CheckOptions = {}): RuleChec
   });
   let complete: CompleteSearch | null = null;
   let wrong: readonly RuleCall[] = [];
+  let isCutShort = false;
   try {
     wrong = studentRules(code).compare();
     // Skip model checking if a sample input already failed: a run that can be shown is more useful.
@@ -85,7 +86,9 @@ export function* checkRule(code: RuleCode, options: CheckOptions = {}): RuleChec
         yield progress(0);
       }
     }
-    for (let seed = 1 + part; seed <= runsMax && !isEnough(); seed += parts) {
+    for (let seed = 1 + part; seed <= runsMax; seed += parts) {
+      isCutShort = isEnough();
+      if (isCutShort) break;
       if (code.decision === "retry") {
         const { broken, virtualMs } = playRetries(code, seed + SEEDS_APART * base, count);
         count.virtualMs += virtualMs;
@@ -113,7 +116,7 @@ export function* checkRule(code: RuleCode, options: CheckOptions = {}): RuleChec
   }
   const different = DECISIONS[code.decision].hasChoice ? undefined : wrong.at(-1);
   const differs = different === undefined ? null : describeCall(code, different);
-  const held: PassVerdict = { kind: "held", ...count, complete, differs };
+  const held: PassVerdict = { kind: "held", ...count, complete, differs, ...isCutShort && { isCutShort } };
   return held;
 }
 

@@ -94,6 +94,8 @@ export interface PassVerdict {
   readonly complete: CompleteSearch | null;
   /** A call whose result differs from the built-in rule's but caused no violation. */
   readonly differs: DecidingCall | null;
+  /** The time limit ended the search before its last random run. */
+  readonly isCutShort?: true;
 }
 
 /** Every order of events in a small cluster. */
@@ -148,6 +150,7 @@ export function mergePassed(parts: readonly PassVerdict[]): PassVerdict {
     faults,
     complete: parts.find(({ complete }) => complete !== null)?.complete ?? null,
     differs: parts.find(({ differs }) => differs !== null)?.differs ?? null,
+    ...parts.some(({ isCutShort }) => isCutShort) && { isCutShort: true },
   };
 }
 

@@ -1,10 +1,12 @@
 // The verdicts about a student's function.
 
 import assert from "node:assert/strict";
+import { runToEnd } from "#core/base/steps.ts";
+import { writeEn } from "../web/en.ts";
 import { checkRule } from "../core/check_rule.ts";
 import type { RuleCode } from "#core/cluster/student_code.ts";
 import { installHost } from "../core/host/install.ts";
-import { isSolved, type SolutionVerdict } from "../core/verdict.ts";
+import { isSolved, mergePassed, type SolutionVerdict } from "../core/verdict.ts";
 import {
   codeIn,
   openRun,
@@ -20,11 +22,7 @@ installHost(await openSandbox());
 function verdictOn(source: string, runsMax?: number, rule: Partial<RuleCode> = {}): SolutionVerdict {
   const code: RuleCode = { kind: "rule", decision: "vote", functionName: "mayVote", source, ...rule };
   // Run as the first of two workers, which skips the model check.
-  const search = checkRule(code, { runsMax, parts: 2 });
-  for (;;) {
-    const step = search.next();
-    if (step.done) return step.value;
-  }
+  return runToEnd(checkRule(code, { runsMax, parts: 2 }));
 }
 
 Deno.test("voting twice yields a counterexample that fails again on replay", () => {
@@ -96,4 +94,17 @@ Deno.test("a file and a link carry a run's code", async () => {
   assert(linked.kind === "run");
   assert.deepEqual(codeIn(linked.file), code);
   assert.equal(readRunText(spoilt).kind, "broken");
+});
+
+Deno.test("a pass says so if the time limit has skipped a random run, on any worker", () => {
+  const source = "const mayVote = (mine, other) => [null, other].includes(mine);";
+  const code: RuleCode = { kind: "rule", decision: "vote", functionName: "mayVote", source };
+  // The second of three workers plays only random runs. With none to play, it skips none.
+  const [whole, cut] = [1, 2].map((runsMax) =>
+    runToEnd(checkRule(code, { part: 1, parts: 3, runsMax, isEnough: () => true }))
+  );
+  assert(whole?.kind === "held" && cut?.kind === "held");
+
+  assert.doesNotMatch(writeEn.heldNote(mergePassed([whole, whole]), "9 s"), /cut short/);
+  assert.match(writeEn.heldNote(mergePassed([whole, cut]), "0 s"), /^The search was cut short(?!.*0 s)/);
 });

@@ -1,7 +1,9 @@
 /// <reference lib="dom" />
 // A shared run with a student's code says so for as long as it is open, and not only while it asks for consent.
+// Shared code is shown for as long as its link is the address.
 
 import { runQuery } from "#workers/share/run_link.ts";
+import { codeQuery } from "../web/code_link.ts";
 import { pageTest } from "#tests/support/in_process.ts";
 import { expect } from "#tests/support/shown.ts";
 
@@ -29,5 +31,26 @@ pageTest(
       Infinity,
       ...complaints.filter((one) => !/wasm streaming|ArrayBuffer instantiation/.test(one)),
     );
+  },
+);
+
+pageTest(
+  "a friend's code stays at another milestone, and Back takes it away",
+  "blank",
+  async ({ page, url }) => {
+    const editor = page.locator(".cm-content");
+    await page.goto(`${url}#/write/raft`);
+    await page.getByRole("button", { name: "Start over" }).click();
+    await page.goto(`${url}#/write/raft?${await codeQuery("// A friend's")}`);
+    await page.locator("[data-origin=link]").waitFor();
+
+    await page.getByRole("link", { name: /^2\./ }).click();
+    await page.getByText("stage 2 of 4").waitFor();
+    await expect(editor).toHaveText("// A friend's");
+    await page.goBack();
+    await page.goBack();
+
+    await expect(editor).toHaveText(/function/);
+    await expect(page.locator("[data-origin=link]")).toHaveCount(0);
   },
 );

@@ -16,6 +16,7 @@ import TaskHead from "./TaskHead.svelte";
 import type { ShownRun } from "./watched_run.svelte.ts";
 import Workbench from "./Workbench.svelte";
 import { OWN_CLUSTER, WHOLE, writeHash } from "./addresses.ts";
+import { hashOf } from "#web/addresses/place.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 interface Props {
@@ -36,13 +37,13 @@ const firstOpen = untrack(
   () => MILESTONES.find(({ tests }) => tests.some(({ key }) => !held.has(key)))?.number ?? 4,
 );
 const milestone = $derived(asked ?? firstOpen);
-const steps = $derived(
+/** @param query keeps a link's code on screen at the other milestones. */
+const stepsWith = (query?: URLSearchParams) =>
   MILESTONES.map(({ number, tests }) => ({
-    href: writeHash(WHOLE, String(number)),
+    href: hashOf("write", query, [WHOLE, String(number)]),
     title: `${number}. ${words.milestones[number][language].title}`,
     isDone: tests.every(({ key }) => held.has(key)),
-  })),
-);
+  }));
 let failed: TestKey | null = $state(null);
 let opening: TestKey | null = $state(null);
 const next = $derived(
@@ -115,9 +116,9 @@ async function watch(test: TestKey, show: (run: ShownRun) => void): Promise<void
   sheetName={text.sideTests}
   {explain}
   onverdict={keep}>
-  {#snippet head()}<TaskHead
+  {#snippet head(query)}<TaskHead
       place={text.milestoneOf(milestone, MILESTONES.length)}
-      {steps}
+      steps={stepsWith(query)}
       at={milestone - 1}
       words={words.milestones[milestone][language]}
       {text} />{/snippet}

@@ -29,14 +29,16 @@ const time = $derived(text.duration(answer.virtualMs / 1000));
 
 <section class="answer vstack gap-8" data-answer={isSolved(answer) ? "held" : "unsolved"}>
   {#if isSolved(answer)}<h2 class="hstack gap-8">
-      <span class="mark status-mark" aria-hidden="true">✓</span>{text.held}
+      <span class="mark status-mark" aria-hidden="true">✓</span>{answer.isCutShort
+        ? text.heldSoFar
+        : text.held}
     </h2>
   {:else}
     <h2 class="hstack gap-8">{text.unsolved}</h2>
     <p class="what leading-md" data-differs>{differs}</p>
     <p class="what leading-md">{text.unsolvedNote}</p>
   {/if}
-  <p class="what leading-md">{text.heldNote(answer.runs, answer.events, time)}</p>
+  <p class="what leading-md">{text.heldNote(answer, time)}</p>
   {#if next && isSolved(answer)}<p>
       <a class="btn primary multiline" data-next href={next.href}>{page.text.about(text.next, next.title)}</a>
     </p>{/if}

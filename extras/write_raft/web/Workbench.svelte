@@ -46,8 +46,8 @@ interface Props {
   /** The code has long lines. */
   readonly wide?: boolean;
   readonly text: WriteStrings;
-  /** Above the code. */
-  readonly head: Snippet;
+  /** Above the code. It receives the query of a link whose code is shown. */
+  readonly head: Snippet<[URLSearchParams | undefined]>;
   /** The side panel shown when no run is. It receives a callback that shows a run on the stage. */
   readonly sheet: Snippet<[(run: ShownRun) => void]>;
   readonly sheetName: string;
@@ -111,6 +111,7 @@ const isEdited = $derived(trial.verdict !== null && trial.code !== draft.code);
 const announcement = $derived.by(() => {
   const { verdict, stopped } = trial;
   if (verdict === null) return stopped ? text.stopped : "";
+  if (verdict.kind === "held" && verdict.isCutShort) return text.heldSoFar;
   if (verdict.kind !== "breaks") return text[verdict.kind];
   return `${text.breaks} ${explain?.(verdict).title ?? INVARIANT_NAMES[page.language][verdict.promise] ?? ""}`;
 });
@@ -125,9 +126,9 @@ $effect(() => {
   const { query } = router.place;
   untrack(() => page.act(draft.openLink(query)));
 });
-// The address no longer holds what the editor shows.
+// The address no longer holds what the editor shows. A link that opens later keeps its address, so that Back leaves it.
 $effect(() => {
-  if (draft.touched) router.scope.keepQuery(new URLSearchParams());
+  if (draft.touched) untrack(() => router.scope.keepQuery(new URLSearchParams()));
 });
 $effect(() => {
   const { code } = draft;
@@ -201,7 +202,7 @@ function press(event: KeyboardEvent): void {
 <main class={["region relative", { wide }]}>
   <section class="draft region" aria-labelledby="task">
     <div class="body overflows">
-      {@render head()}
+      {@render head(draft.origin.kind === "link" ? router.place.query : undefined)}
       <CodeOriginNote {draft} {text} />
       <CodeEditor {draft} note="tab-note" />
       <CodeTools {draft} {name} {text} />

@@ -132,12 +132,12 @@ export class Draft {
     }
   }
 
-  /** Shows the code of a link, if there is any in the address. */
+  /** Shows the code in the address. An address without any takes a link's code away again, as after Back. */
   async openLink(query: URLSearchParams): Promise<void> {
     const linked = await readCodeQuery(query);
-    if (linked === null) return;
-    if (linked.kind === "code") this.#show(linked.code, { kind: "link" });
-    else this.error = { kind: linked.kind === "newer" ? "linkNewer" : "linkBroken" };
+    if (linked?.kind === "code") return this.#show(linked.code, { kind: "link" });
+    if (this.origin.kind === "link") this.#show(this.#storedCode, OWN);
+    this.error = linked && { kind: linked.kind === "newer" ? "linkNewer" : "linkBroken" };
   }
 
   async openFile(file: File): Promise<void> {
@@ -147,7 +147,7 @@ export class Draft {
     else this.error = { kind: reading.kind, name };
   }
 
-  /** Shows code from elsewhere. Nothing is stored or run. */
+  /** Only shows the code. Nothing is stored or run. */
   #show(code: string, origin: CodeOrigin): void {
     this.error = null;
     this.touched = false;

@@ -1,7 +1,7 @@
 // The texts of the page "Write Raft" in English, loaded on demand. `zh.ts` has the same shape.
 
 import type { CodeFailureReason } from "../core/host/sandbox.ts";
-import type { CompleteSearch } from "../core/verdict.ts";
+import type { CompleteSearch, PassVerdict } from "../core/verdict.ts";
 
 const count = (number: number, one: string, many: string) =>
   number === 1 ? `1 ${one}` : `${number.toLocaleString("en")} ${many}`;
@@ -134,13 +134,16 @@ export const writeEn = {
   side: "Beside the code",
 
   held: "It passed.",
+  heldSoFar: "It passed a shortened search.",
   unsolved: "Safe, but not yet what the task asks.",
   unsolvedNote:
     "A reply can be lost, and the candidate then asks again. If the second answer differs from the first, it loses a vote that it was given, and perhaps the election.",
-  heldNote: (runs: number, events: number, seconds: string) =>
-    `${count(runs, "run", "runs")} with ${
-      count(events, "event", "events")
-    }, ${seconds} of cluster time, and no invariant was violated.`,
+  heldNote({ runs, events, isCutShort }: PassVerdict, seconds: string) {
+    const played = `${count(runs, "run", "runs")} with ${count(events, "event", "events")}`;
+    return isCutShort
+      ? `The search was cut short: its time ran out after ${played}, so it may have missed a mistake. Run it again when this computer is less busy.`
+      : `${played}, ${seconds} of cluster time, and no invariant was violated.`;
+  },
   duration: (seconds: number) =>
     seconds < 120
       ? `${seconds.toFixed(0)} s`

@@ -121,11 +121,16 @@ export const writeZh: WriteStrings = {
   side: "代码旁边",
 
   held: "没有出错。",
+  heldSoFar: "没有出错，但搜索没有做完。",
   unsolved: "安全，但还不符合题目要求。",
   unsolvedNote:
     "响应可能丢失，候选者会再问一次。第二次的回答如果变了，它就丢掉了本已到手的一票，也许因此落选。",
-  heldNote: (runs, events, seconds) =>
-    `${many(runs)} 次运行，${many(events)} 个事件，集群时间 ${seconds}，没有违反任何承诺。`,
+  heldNote({ runs, events, isCutShort }, seconds) {
+    const played = `${many(runs)} 次运行，${many(events)} 个事件`;
+    return isCutShort
+      ? `搜索因超时提前结束，只完成了 ${played}，可能漏掉了错误。请在电脑不忙时再运行一次。`
+      : `${played}，集群时间 ${seconds}，没有违反任何承诺。`;
+  },
   duration: (seconds) =>
     seconds < 120
       ? `${seconds.toFixed(0)} 秒`

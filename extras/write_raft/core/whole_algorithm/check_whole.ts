@@ -97,6 +97,7 @@ export function* checkWhole(
   const all = tests.length + runsMax;
   const held: TestKey[] = [];
   let done = 0;
+  let isCutShort = false;
   // Discard failures left over from an earlier check of the same code.
   while (takeProblem(code) !== null);
   const progress = (): CheckProgress => ({
@@ -124,7 +125,9 @@ export function* checkWhole(
       held.push(test.key);
       yield progress();
     }
-    for (let run = part; run < runsMax && !isEnough(); run += parts) {
+    for (let run = part; run < runsMax; run += parts) {
+      isCutShort = isEnough();
+      if (isCutShort) break;
       const finding = playRandom(
         code,
         milestones[run % milestones.length]!.number,
@@ -139,7 +142,7 @@ export function* checkWhole(
     if (!(error instanceof CodeProblem)) throw error;
     return errorVerdict(error);
   }
-  return { kind: "held", ...count, complete: null, differs: null };
+  return { kind: "held", ...count, complete: null, differs: null, ...isCutShort && { isCutShort } };
 }
 
 type Count = { runs: number; events: number; virtualMs: number; readonly faults: Record<string, number> };

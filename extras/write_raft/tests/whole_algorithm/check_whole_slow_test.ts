@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { installHost } from "../../core/host/install.ts";
 import type { WholeCode } from "#core/cluster/student_code.ts";
-import { checkWhole, type WholeVerdict } from "../../core/whole_algorithm/check_whole.ts";
+import { checkWhole, wholePlan, type WholeVerdict } from "../../core/whole_algorithm/check_whole.ts";
 import { sharedVariableIn } from "../../core/host/member/shared_variables.ts";
 import { MILESTONES } from "../../core/whole_algorithm/milestones/mod.ts";
 import { EXPECTATIONS } from "../../core/whole_algorithm/milestones/expectations.ts";
@@ -13,21 +13,52 @@ import { openRun, readRunText } from "#core/cluster/timeline/saved_runs/run_file
 import { readMistakes, readWhole } from "../../content/exercises.ts";
 import { openSandbox } from "../../jobs/sandbox/quickjs_sandbox.ts";
 import { solution, sourceOf, VARIANTS } from "./variants.ts";
+import { MilestoneTestRun } from "../../core/whole_algorithm/milestone_test_run.ts";
+import { fromRaftMessage } from "../../core/host/member/message_codec.ts";
+import { decodeMessage } from "#core/member/wire/peer_codec.ts";
+import type { Message } from "#core/member/raft/message.ts";
+import { runToEnd } from "#core/base/steps.ts";
+import { SimRun } from "#core/cluster/timeline/run.ts";
+import { en } from "#web/text/en.ts";
+import { messageFacts } from "#web/watch/parts/stage/message_labels.ts";
+import { paperFields } from "#web/watch/parts/stage/paper_fields.ts";
+import { SimPicture } from "#workers/browser/simulated/sim_picture.ts";
 import { IS_LONG_FORM } from "#tests/support/long_form.ts";
 
 installHost(await openSandbox());
 
 function verdictOn(code: Omit<WholeCode, "kind">, runsMax = 4): WholeVerdict {
-  const search = checkWhole({ kind: "whole", ...code }, { runsMax });
-  for (;;) {
-    const step = search.next();
-    if (step.done) return step.value;
-  }
+  return runToEnd(checkWhole({ kind: "whole", ...code }, { runsMax }));
 }
 
 for (const name of (["figure-2", "positions"] as const).slice(0, IS_LONG_FORM ? 2 : 1)) {
   Deno.test(`a correct algorithm passes: ${name}`, () => {
     assert.equal(verdictOn({ source: solution(name) }).kind, "held");
+  });
+
+  Deno.test(`no test of a correct algorithm shows a refusal that did not happen: ${name}`, () => {
+    const code = { kind: "whole", source: solution(name) } as const;
+    const seen = new Set<string>();
+    for (const { key, size, limits, play } of MILESTONES.flatMap(({ tests }) => tests)) {
+      const plan = wholePlan(code, { size, seed: 1, limits: { snapshotCount: 100_000, ...limits } });
+      const frame = new SimPicture().of(new SimRun({ plan }), { events: [], clock: {} as never });
+      const onSend = (from: string, to: string, bytes: Uint8Array, atMs: number) => {
+        // The oracle is the object that the code gave to `send`, which travels as JSON.
+        const { type, success, voteGranted } = fromRaftMessage(decodeMessage(bytes) as Message) ?? {};
+        const isRefusal = success === false || voteGranted === false;
+        const flight = new SimPicture().sent(bytes, { from, to, atMs, isLost: true })!;
+        const label = messageFacts(frame, { flights: [flight], text: en })[0]?.wordings[0] ?? "";
+        const box = `${en.stage.summary(flight)} ${paperFields(flight)}`;
+
+        // The code gives no reason, so the page must give none.
+        assert.equal(/^no\b.*/.exec(label)?.[0], isRefusal ? "no" : undefined, `${key} at ${atMs} ms`);
+        assert.deepEqual([/rejected/.test(box), /false/.test(box)], [isRefusal, isRefusal], `${key}: ${box}`);
+        assert.doesNotMatch(box, /mismatch/);
+        seen.add(`${type} ${success}`);
+      };
+      play(new MilestoneTestRun(plan, { onSend }));
+    }
+    assert(seen.has("AppendEntriesReply true") && seen.has("AppendEntriesReply false"));
   });
 }
 
@@ -137,4 +168,12 @@ Deno.test("every test, expectation and mistake has a text in both languages", ()
   assert.deepEqual(Object.keys(expectations), Object.keys(EXPECTATIONS));
   assert.deepEqual(Object.keys(milestones), MILESTONES.map(({ number }) => String(number)));
   assert.deepEqual(Object.keys(WHOLE_MISTAKES).filter((key) => !mistakes[key]?.en || !mistakes[key]?.zh), []);
+});
+
+Deno.test("an algorithm's pass says if the time limit has skipped its random runs", () => {
+  const code = { kind: "whole", source: solution("figure-2"), stage: 1 } as const;
+
+  const verdict = runToEnd(checkWhole(code, { parts: 100, isEnough: () => true }));
+
+  assert(verdict.kind === "held" && verdict.isCutShort);
 });
