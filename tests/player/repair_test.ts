@@ -60,25 +60,29 @@ Deno.test("an append's box has the paper's fields", async () => {
 
   await Promise.all([player.step(1), player.step(1)]);
 
-  const fields = paperFields(player.frame.flights.find(({ kind }) => kind === "append")!);
+  const fields = paperFields(player.frame.flights.find(({ kind }) => kind === "append")!, player.frame.plan);
   assert.equal(fields.join(" "), "term,4 prevLogIndex,11 prevLogTerm,3 entries,[] leaderCommit,12");
 });
 
 Deno.test("the answer to an old leader is shown as a refusal, and a mismatch names its entry", () => {
   using _tab = new SimulatedTab(1);
   const { frame } = new Player(stagedRepair()), [from, to] = frame.members.map(({ id }) => id);
-  const shown = (fields: Partial<Message>) => {
+  const shown = (fields: Partial<Message>, plan = frame.plan) => {
     const sent = encodeMessage(message({ kind: "appendReply", from, to, term: 4, ...fields }));
     const flight = new SimPicture().sent(sent, { from, to, atMs: 0, isLost: true })!;
-    const [label] = messageFacts(frame, { flights: [flight], text: en });
-    return [label?.wordings[0], en.stage.summary(flight), paperFields(flight)[1]![1]];
+    const [label] = messageFacts({ ...frame, plan }, { flights: [flight], text: en });
+    return [label?.wordings[0], en.stage.summary(flight), paperFields(flight, plan)[1]![1]];
   };
 
-  assert.deepEqual(shown({}), ["no: old term", "rejected, term 4", "false"]);
+  assert.deepEqual(shown({}), ["no: old term", "append reply, term 4", "false"]);
+  // Under the paper's rules, which run beside a student's algorithm, this acknowledges an empty log.
+  assert.deepEqual(shown({}, { ...frame.plan, rules: "paper" }), [undefined, "append reply, term 4", "true"]);
   assert.deepEqual(shown({ index: 7, reject: true }), [
     "no: log mismatch",
     "rejected: mismatch at 7",
     "false",
   ]);
+  const students = { index: 7, reject: true, context: Uint8Array.of(1) };
+  assert.deepEqual(shown(students), ["no", "rejected, term 4", "false"]);
   assert.deepEqual(shown({ index: 7 }), ["has 7", "matches up to 7", "true"]);
 });

@@ -22,15 +22,10 @@ export function isProbe({ kind, context = EMPTY_BYTES }: Pick<Message, "kind"> &
   return (kind === "preVote" || kind === "preVoteReply") && equalBytes(context, PROBE);
 }
 
-/** A view draws a message as what it is for: a probe not as a vote, and the answer to an old leader as a refusal. */
+/** A view draws a probe as what it is for, and not as a vote. */
 export function shownAs(sent: Message): Pick<Message, "kind" | "reject"> {
-  if (!isProbe(sent)) return { kind: sent.kind, reject: sent.reject || answersOldLeader(sent) };
+  if (!isProbe(sent)) return { kind: sent.kind, reject: sent.reject };
   return { kind: isReply(sent.kind) ? "heartbeatReply" : "heartbeat", reject: false };
-}
-
-/** As in etcd, it has only a term, and `reject` is not set. A student's reply always has a context. */
-function answersOldLeader({ kind, index, context }: Message): boolean {
-  return kind === "appendReply" && index === 0 && context.length === 0;
 }
 
 /** A member that is cut off asks for votes in terms that it knows nothing of, and a pre-vote is granted for one. */

@@ -24,8 +24,8 @@ export const flightsEn: FlightStrings = {
   append: (m) =>
     `append ${m.entryCount === 0 ? `nothing new, commit ${m.commit}` : entriesText(m)}, term ${m.term}`,
   appendReply: ({ index, term }, reject) => {
-    if (!reject) return `matches up to ${index}`;
-    return index === 0 ? `rejected, term ${term}` : `rejected: mismatch at ${index}`;
+    if (index === 0) return `${reject ? "rejected" : "append reply"}, term ${term}`;
+    return reject ? `rejected: mismatch at ${index}` : `matches up to ${index}`;
   },
   vote: ({ term }) => `vote request, term ${term}`,
   voteReply: ({ term }, reject) => reject ? `vote rejected, term ${term}` : `vote granted, term ${term}`,

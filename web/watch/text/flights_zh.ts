@@ -8,8 +8,8 @@ export const flightsZh: FlightStrings = {
       m.entryCount === 0 ? `没有新条目，提交到 ${m.commit}` : `追加第 ${entriesText(m)} 条`
     }，任期 ${m.term}`,
   appendReply: ({ index, term }, reject) => {
-    if (!reject) return `已有到第 ${index} 条`;
-    return index === 0 ? `拒绝，任期 ${term}` : `拒绝：第 ${index} 条不匹配`;
+    if (index === 0) return `${reject ? "拒绝" : "追加的响应"}，任期 ${term}`;
+    return reject ? `拒绝：第 ${index} 条不匹配` : `已有到第 ${index} 条`;
   },
   vote: ({ term }) => `请求任期 ${term} 的投票`,
   voteReply: ({ term }, reject) => `任期 ${term} ${reject ? "不投票" : "投票"}`,

@@ -48,7 +48,7 @@ for (const name of (["figure-2", "positions"] as const).slice(0, IS_LONG_FORM ? 
         const isRefusal = success === false || voteGranted === false;
         const flight = new SimPicture().sent(bytes, { from, to, atMs, isLost: true })!;
         const label = messageFacts(frame, { flights: [flight], text: en })[0]?.wordings[0] ?? "";
-        const box = `${en.stage.summary(flight)} ${paperFields(flight)}`;
+        const box = `${en.stage.summary(flight)} ${paperFields(flight, plan)}`;
 
         // The code gives no reason, so the page must give none.
         assert.equal(/^no\b.*/.exec(label)?.[0], isRefusal ? "no" : undefined, `${key} at ${atMs} ms`);

@@ -22,7 +22,8 @@ export type SuggestionReason =
 /** A label of a few characters, written along a line. */
 const shorts: Readonly<Partial<Record<MessageKind, (flight: Flight) => string>>> = {
   append: (flight) => labelFrom(flight, (summary) => summary.entryCount === 0 ? "" : entriesText(summary)),
-  appendReply: (flight) => flight.reject ? "no" : labelFrom(flight, ({ index }) => `has ${index}`),
+  appendReply: (flight) =>
+    flight.reject ? "no" : labelFrom(flight, ({ index }) => index === 0 ? "" : `has ${index}`),
   vote: (flight) => labelFrom(flight, ({ term }) => `term ${term}?`),
   preVote: () => "pre-vote",
   voteReply: ({ reject }) => reject ? "no" : "yes",

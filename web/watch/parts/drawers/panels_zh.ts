@@ -7,7 +7,8 @@ import type { drawersPanelsEn } from "./panels_en.ts";
 
 const shorts: Readonly<Partial<Record<MessageKind, (flight: Flight) => string>>> = {
   append: (flight) => labelFrom(flight, (summary) => summary.entryCount === 0 ? "" : entriesText(summary)),
-  appendReply: (flight) => flight.reject ? "不" : labelFrom(flight, ({ index }) => `有 ${index}`),
+  appendReply: (flight) =>
+    flight.reject ? "不" : labelFrom(flight, ({ index }) => index === 0 ? "" : `有 ${index}`),
   vote: (flight) => labelFrom(flight, ({ term }) => `任期 ${term}？`),
   preVote: () => "预投票",
   voteReply: ({ reject }) => reject ? "不" : "同意",

@@ -67,7 +67,11 @@ const at = $derived({ x: (asked?.x ?? 0) + 14, y: (asked?.y ?? 0) - 20 });
         <IconButton icon="close" label={text.close} size={14} onclick={() => panels.closeMessage()} />
       </div>
       <dl class="dl">
-        {#each paperFields(flight) as [name, value] (name)}<dt class="mono" translate="no">{name}</dt>
+        {#each paperFields(flight, display.frame.plan) as [name, value] (name)}<dt
+            class="mono"
+            translate="no">
+            {name}
+          </dt>
           <dd>{value}</dd>{/each}
         <dt>{text.says}</dt>
         <dd>{page.text.stage.summary(flight)}</dd>

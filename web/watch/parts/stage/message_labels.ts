@@ -3,6 +3,7 @@
 
 import { refusalIn } from "#core/cluster/frame/cast_votes.ts";
 import type { ClusterFrame, Flight } from "#core/cluster/frame/frame.ts";
+import { answersOldLeader } from "#core/cluster/frame/message_summary.ts";
 import type { Strings } from "#web/text/en.ts";
 import { entriesText } from "#web/watch/text/flights_en.ts";
 import { reasonText } from "#web/watch/drawings/words/member_facts.ts";
@@ -50,10 +51,9 @@ function labelOf(flight: Flight, frame: ClusterFrame, { text: { stage } }: Label
       if (summary.entryCount === 0 || writesIn(flight, frame.members).length > 0) return [];
       return [text.entries(entriesText(summary), summary.entryCount)];
     case "appendReply":
-      if (!reject) return summary.index === 0 ? [] : [text.has(summary.index)];
-      if (summary.index > 0) return no(stage.refusals.mismatch);
-      // Our Raft names no entry only to an old leader. A student's algorithm never gives its reason.
-      return no((frame.plan.learner?.kind ?? "rule") === "rule" ? stage.refusals.newerTerm : null);
+      if (answersOldLeader(flight, frame.plan)) return no(stage.refusals.newerTerm);
+      if (reject) return no(summary.index === 0 ? null : stage.refusals.mismatch);
+      return summary.index === 0 ? [] : [text.has(summary.index)];
     default:
       return [];
   }
