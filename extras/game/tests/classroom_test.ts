@@ -171,9 +171,9 @@ Deno.test("a discussion counts phones and clusters, and shows what followed from
   assert.ok(classroom.tables.every(({ game, shown }) => shown.atMs === game.nowMs));
 });
 
-Deno.test("a discussion opens on the answer that lost the write, although another was wrong more often", () => {
-  const classroom = classroomWith(15);
-  classroom.start("fit");
+Deno.test("a discussion opens on the answer that lost the write, and not on an earlier harmless one", () => {
+  const classroom = classroomWith(5);
+  classroom.start("confirm");
 
   play(classroom, 120_000, () => true);
   const [topic] = discussionTopics(gamesOf(classroom));

@@ -289,7 +289,7 @@ export const checkZh: CheckStrings = {
     noValue: ({ flag }) => `\`--${flag}\` 缺少值。`,
     strayWord({ value }) {
       if (value.trim() === "") return "反斜杠让它后面的空格成了一个词，而这不是参数。";
-      if (value === "=") return "`=` 两边的空格把这项配置拆成了几个词，请去掉空格。";
+      if (value === "=") return "`=` 两边的空格让这项配置变成了几个词，请去掉空格。";
       if (/^[A-Z]\w+=/.test(value)) return `反斜杠把 \`${value}\` 接进了命令。`;
       if (/^(true|false)$/.test(value)) {
         return `开关参数的值要写在等号后面，否则 \`${value}\` 就成了多余的词。`;
