@@ -132,10 +132,10 @@ Deno.test("the list of lessons does not wait for the simulator", () => {
 });
 
 // Under Deno, node:net alone takes three times as long to load as the runtime takes to start.
-Deno.test("ctl starts with none but the lightest of Node's modules", () => {
+Deno.test("ctl starts with none of Node's modules", () => {
   const modules = [...loadedWith("workers/tools/ctl/main.ts")].filter((path) => path.startsWith("node:"));
 
-  assert.deepEqual(modules.sort(), ["node:buffer", "node:events", "node:timers/promises", "node:util"]);
+  assert.deepEqual(modules, []);
 });
 
 Deno.test("texts and geometry import neither state nor components", () => {

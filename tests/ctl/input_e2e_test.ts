@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
 import { closeSync, openSync } from "node:fs";
-import { pathToFileURL } from "node:url";
 import { EarlySyncs } from "#workers/tools/ctl/early_syncs.ts";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { singleMemberFlags, toolTest, withBench } from "../support/tools.ts";
@@ -33,7 +32,7 @@ Deno.test("a transaction writes and compares a large binary value, which it read
     assert(compared.out === `SUCCESS\n\nk\n${value}\n`, compared.out.slice(0, 80));
   }));
 
-Deno.test("a small request loads none of Node's modules, and sets no timer that would", () =>
+Deno.test("a small request sets no timer, which would load Node's modules", () =>
   withBench(async (bench) => {
     const ports = freePorts(1)[0]!, trap = `${bench.root}/trap.js`;
     await bench.member(singleMemberFlags(bench, "solo", ports)).ready();
@@ -41,7 +40,6 @@ Deno.test("a small request loads none of Node's modules, and sets no timer that 
       trap,
       'for (const name of ["setTimeout", "setInterval"]) globalThis[name] = null;',
     );
-    const files = new Set([pathToFileURL(CTL.at(-1)).href]);
 
     const put = await run(CTL.toSpliced(2, 0, `--preload=${trap}`), [
       `--endpoints=:${ports[0]}`,
@@ -49,14 +47,8 @@ Deno.test("a small request loads none of Node's modules, and sets no timer that 
       "a",
       "1",
     ]);
-    for (const file of files) {
-      assert.match(file, /^file:/);
-      const imports = Deno.readTextFileSync(new URL(file)).matchAll(/(?:from|import)"([^"]+)"/g);
-      for (const [, path] of imports) if (/^(\.\/|node:)/.test(path)) files.add(new URL(path, file).href);
-    }
 
     assert.deepEqual(put, { code: 0, out: "OK\n", error: "" });
-    assert(files.size > 3, `${files.size} files`);
   }));
 
 Deno.test("a large file is synced while it arrives, and such a sync's failure is reported", async () => {

@@ -2,7 +2,8 @@
 // (etcdmain/util.go: discoverEndpoints)
 
 import { findClientUrls } from "../start/dns_discovery.ts";
-import { readEndpoints, type SubcommandFlag, type SubcommandFlags } from "../process/subcommand.ts";
+import { readEndpoints } from "../process/endpoints.ts";
+import { type SubcommandFlag, type SubcommandFlags } from "../process/subcommand.ts";
 
 export const DISCOVERY_FLAGS: readonly SubcommandFlag[] = [
   { name: "discovery-srv", default: "", help: "Domain whose _etcd-client records name the members." },

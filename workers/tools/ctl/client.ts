@@ -8,7 +8,7 @@ import { type CtlAnswer, CtlFailure, DEADLINE, EXIT } from "#core/etcd/ctl/step.
 import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import { channelTo, type GrpcChannel } from "../../deno/client/grpc_channel.ts";
 import type { Header } from "../../deno/http2/header_map.ts";
-import { readEndpoints } from "../../deno/process/subcommand.ts";
+import { readEndpoints } from "../../deno/process/endpoints.ts";
 import { HINTS } from "./hint_sentences.ts";
 import { Responses, TIMED_OUT } from "../../deno/client/responses.ts";
 import type { Settings } from "./settings.ts";

@@ -10,9 +10,9 @@ import { createDiscoveryService } from "./discovery_service.ts";
 import { listenOn } from "../../deno/net/listen.ts";
 import { Log } from "../../deno/process/log.ts";
 import { waitForSignal } from "../../deno/process/signals.ts";
+import { readEndpoints } from "../../deno/process/endpoints.ts";
 import {
   fail,
-  readEndpoints,
   runSubcommand,
   type SubcommandFlag,
   type SubcommandFlags,

@@ -7,7 +7,8 @@ import { ClusterError } from "../../deno/client/api_client.ts";
 import { readClientTls, schemeOf } from "../../deno/client/client_tls.ts";
 import { OBSERVE_FLAGS } from "./flags.ts";
 import { observe } from "./observer.ts";
-import { fail, readEndpoints, runSubcommand, type SubcommandFlags } from "../../deno/process/subcommand.ts";
+import { readEndpoints } from "../../deno/process/endpoints.ts";
+import { fail, runSubcommand, type SubcommandFlags } from "../../deno/process/subcommand.ts";
 import { guardConsole } from "../cli/guard_console.ts";
 
 async function main(flags: SubcommandFlags): Promise<number> {
