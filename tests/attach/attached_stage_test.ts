@@ -67,11 +67,12 @@ Deno.test("a message that both ends report is counted once, and replies get no l
 
 Deno.test("rate labels on links never overlap", () => {
   const kinds = ["heartbeat", "readIndex"] as const;
-  const stages = [["large", 492, 520], ["large", 700, 830], ["tablet", 560, 300], [
-    "phone",
-    390,
-    400,
-  ]] as const;
+  const stages = [
+    ["large", 492, 520],
+    ["large", 700, 830],
+    ["tablet", 560, 300],
+    ["phone", 390, 400],
+  ] as const;
   for (const [form, width, height] of stages) {
     for (let count = 2; count <= 5; count++) {
       const layout = ringLayout(count, { width, height, form });

@@ -74,10 +74,12 @@ const CONTINUED: Record<string, Poll[]> = {
   "a network that fails for the page": [...all({}), ...STOP, ...all({})],
   "a member that lags": [...all({ index: 50 }, [1, 2]), [3, {}], ...all(null, [1, 2]), [3, { index: 9 }]],
   "a new leader in the term that etcd has applied": [...all({}), [1, null], ...all({ leader: 2 }, [2, 3])],
-  "a wiped member that starts first": [...all(OLD), ...STOP, [2, { ...NEW, term: 1, leader: null }], [
-    2,
-    NEW,
-  ]],
+  "a wiped member that starts first": [
+    ...all(OLD),
+    ...STOP,
+    [2, { ...NEW, term: 1, leader: null }],
+    [2, NEW],
+  ],
   "a wiped founder beside the others": [...all(OLD), [1, NEW], ...all({ ...OLD, leader: 2 }, [2, 3]), [
     1,
     NEW,

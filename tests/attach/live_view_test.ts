@@ -191,12 +191,16 @@ pageTest(
     await members.polled();
 
     members.beat(3, [{ kind: "vote", for: "2", term: 3, granted: true, pre: false }]);
-    members.beat(2, [{ kind: "role", role: "candidate", term: 3 }], [{
-      kind: "timeoutNow",
-      from: "1",
-      to: "2",
-      count: 1,
-    }]);
+    members.beat(
+      2,
+      [{ kind: "role", role: "candidate", term: 3 }],
+      [{
+        kind: "timeoutNow",
+        from: "1",
+        to: "2",
+        count: 1,
+      }],
+    );
 
     const chapter = account.locator("[data-section]", { hasText: "n1 handed over the leadership to n2." });
     await chapter.getByText(/n2 was elected in term 3/).first().waitFor();
@@ -280,12 +284,16 @@ pageTest(
     await accountOf(page).getByText("n3 stopped responding.").waitFor();
 
     Object.assign(members, { leader: 2, term: 3 });
-    members.beat(2, [{ kind: "role", role: "leader", term: 3 }], [{
-      kind: "voteReply",
-      from: "3",
-      to: "2",
-      count: 1,
-    }]);
+    members.beat(
+      2,
+      [{ kind: "role", role: "leader", term: 3 }],
+      [{
+        kind: "voteReply",
+        from: "3",
+        to: "2",
+        count: 1,
+      }],
+    );
 
     const chapter = accountOf(page).locator("[data-section]", { hasText: "n3 took part in an election" });
     await chapter.getByText(/n2 was elected in term 3/).waitFor();

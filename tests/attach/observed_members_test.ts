@@ -206,12 +206,15 @@ Deno.test("an election is listed only if the term has grown or a vote was seen, 
 Deno.test("a member that refuses this user is not reported as down, nor its cluster as leaderless", () => {
   const member = { id: "a", name: "infra1", peerUrls: [], clientUrls: [], isLearner: false };
   const nodesWith = (error) =>
-    nodesOf([member], [{
-      endpoint: "http://1",
-      status: { header: { memberId: "a" } },
-      error,
-      answers: error === null,
-    }]);
+    nodesOf(
+      [member],
+      [{
+        endpoint: "http://1",
+        status: { header: { memberId: "a" } },
+        error,
+        answers: error === null,
+      }],
+    );
   for (const message of ["user name is empty", "permission denied", "authentication failed"]) {
     const observer = new EventObserver();
     take(observer, { nodes: nodesWith(null), leader: { id: "a", term: 2 } }, 0);

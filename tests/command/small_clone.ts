@@ -74,13 +74,15 @@ export class SmallClone {
       ...manifest,
       integrity: this.#registry.publish(manifest, files),
     });
-    const leaf = publish({ name: "@campus/leaf", version }, {
-      "index.js": `module.exports = "leaf ${version}";`,
-    });
+    const leaf = publish(
+      { name: "@campus/leaf", version },
+      { "index.js": `module.exports = "leaf ${version}";` },
+    );
     const natives = [process.arch, OTHER_CPU].map((cpu) =>
-      publish({ name: `native-${cpu}`, version: "1.0.0", os: [process.platform], cpu: [cpu] }, {
-        "index.js": 'module.exports = "native";',
-      })
+      publish(
+        { name: `native-${cpu}`, version: "1.0.0", os: [process.platform], cpu: [cpu] },
+        { "index.js": 'module.exports = "native";' },
+      )
     );
     const page = publish({
       name: "page",

@@ -4,10 +4,12 @@ import assert from "node:assert/strict";
 import { pageTest } from "../support/in_process.ts";
 
 for (
-  const [query, why] of [["n=12", /members, must be from 1 to 9/], ["sites=2+x", /cannot be shown/], [
-    "n=5&r=papr",
-    /"r" must be one of etcd, textbook, paper/,
-  ], ["members=5", /no field "members"/]] as const
+  const [query, why] of [
+    ["n=12", /members, must be from 1 to 9/],
+    ["sites=2+x", /cannot be shown/],
+    ["n=5&r=papr", /"r" must be one of etcd, textbook, paper/],
+    ["members=5", /no field "members"/],
+  ] as const
 ) {
   pageTest(`an embed of ${query} names the mistake, and no sender`, "blank", async ({ page, url }) => {
     await page.goto(`${url}?embed=1#/run?${query}`);

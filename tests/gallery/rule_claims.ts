@@ -118,7 +118,7 @@ export const RULE_CLAIMS: Readonly<Record<BrokenRuleKey, (run: PlayedRun, sound:
     "The old leader is isolated": run.hears(2) === "" && run.leaders === "2 3",
     "created the key k0":
       run.who(({ log, keyCount }) => keyCount === 1 && log.some(({ label }) => label.startsWith("k0="))) ===
-        "1 3",
+      "1 3",
     "a read of k0 at the old leader": run.events("requested", 2).at(-1)!.facts!.summary.key === "k0",
     "It returned “not found”": run.reads(2).length === 1 && run.reads(2)[0] === null &&
       sound.reads(2).length === 0,

@@ -39,10 +39,10 @@ Deno.test("a job that throws, is aborted or is stuck fails with its cause, and t
 
 Deno.test("a worker whose script cannot be loaded is told apart from one that crashes", async () => {
   for (
-    const [event, kind] of [[new Event("error"), "notLoaded"], [
-      new ErrorEvent("error", { message: "x" }),
-      "threw",
-    ]] as const
+    const [event, kind] of [
+      [new Event("error"), "notLoaded"],
+      [new ErrorEvent("error", { message: "x" }), "threw"],
+    ] as const
   ) {
     const worker = Object.assign(new EventTarget(), { postMessage() {}, terminate() {} });
 

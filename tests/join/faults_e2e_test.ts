@@ -82,10 +82,13 @@ toolTest(
         );
       }
       for (
-        const body of [{}, delay(10_001), delay("1"), { ...none, cuts: [{ from, to: "1" }] }, {
-          ...none,
-          cuts: [null],
-        }]
+        const body of [
+          {},
+          delay(10_001),
+          delay("1"),
+          { ...none, cuts: [{ from, to: "1" }] },
+          { ...none, cuts: [null] },
+        ]
       ) {
         assert.equal(await statusOf({}, body), 400, JSON.stringify(body));
       }

@@ -58,8 +58,9 @@ Deno.test("a member that follows a steady load has caught up, unlike a stuck or 
     return askers[name](askedCount);
   });
 
-  assert.deepEqual(lagging.map(({ member, applied }) => [member, applied]), [["stuck", 8_999], [
-    "silent",
-    null,
-  ], ["stuckEtcd", null]]);
+  assert.deepEqual(lagging.map(({ member, applied }) => [member, applied]), [
+    ["stuck", 8_999],
+    ["silent", null],
+    ["stuckEtcd", null],
+  ]);
 });

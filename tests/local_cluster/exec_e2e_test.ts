@@ -95,8 +95,11 @@ async function assertClosedToPages(url: string): Promise<void> {
     socket.onopen = () => socket.send(body);
     await new Promise((resolve) => socket.onclose = resolve);
   }
-  const { header } = await askMember<{ header: { revision: string } }>(url, "/v3/kv/range", { key }, {
-    timeoutMs: 30_000,
-  });
+  const { header } = await askMember<{ header: { revision: string } }>(
+    url,
+    "/v3/kv/range",
+    { key },
+    { timeoutMs: 30_000 },
+  );
   assert.equal(header?.revision, "1");
 }

@@ -57,10 +57,11 @@ const STARTS: Record<string, (bench: Bench) => Promise<Run>> = {
       else if (verb === "pause") process.kill(members[at].pid, "SIGSTOP");
       else if (verb === "recover" && down.get(at) === "pause") process.kill(members[at].pid, "SIGCONT");
       else if (verb === "recover") members[at] = bench.member(flags[at]);
-      else {return (await performOnMembers(await findCluster([urls]), command.split(" "), {})).map((
+      else {
+        return (await performOnMembers(await findCluster([urls]), command.split(" "), {})).map((
           { text },
-        ) => text
-        ).join("\n");}
+        ) => text).join("\n");
+      }
       down.set(at, verb);
       return "";
     };

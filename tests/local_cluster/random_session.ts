@@ -123,9 +123,12 @@ class Session {
       });
       assert.equal(token !== undefined, this.#hasAuth);
       assert.equal((await callMember(url, "/v3/kv/put", { key: btoa("x") }, { token })).error, undefined);
-      const list = await callMember<{ members: { name?: string }[] }>(url, "/v3/cluster/member/list", {}, {
-        token,
-      });
+      const list = await callMember<{ members: { name?: string }[] }>(
+        url,
+        "/v3/cluster/member/list",
+        {},
+        { token },
+      );
       assert.equal(list.members!.length, members.length + unmanaged.length);
       for (const { name } of members.filter(({ running }) => running)) {
         assert.ok(list.members!.some((one) => one.name === name));

@@ -17,11 +17,10 @@ Deno.test("§5.1 a message of a newer term makes every role a follower of that t
 
     cluster.raft(1).step(message({ kind: "append", from: TWO, to: ONE, term: 7 }));
 
-    assert.deepEqual([cluster.raft(1).role, cluster.raft(1).term, cluster.raft(1).leader], [
-      "follower",
-      7,
-      TWO,
-    ]);
+    assert.deepEqual(
+      [cluster.raft(1).role, cluster.raft(1).term, cluster.raft(1).leader],
+      ["follower", 7, TWO],
+    );
   }
 });
 

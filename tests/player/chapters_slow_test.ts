@@ -34,10 +34,13 @@ pageTest(
     await expect(page.locator("[data-silence]")).not.toHaveCount(0);
     // Chapters 5 and 6 begin at the same moment.
     for (
-      const [number, caption] of [[8, /healed/], [2, /wrote x/], [5, /wrote x|cut/], [6, /wrote x/], [
-        4,
-        /restarted/,
-      ]]
+      const [number, caption] of [
+        [8, /healed/],
+        [2, /wrote x/],
+        [5, /wrote x|cut/],
+        [6, /wrote x/],
+        [4, /restarted/],
+      ]
     ) {
       await page.locator(`[data-chapter="${number}"]`).click();
 
@@ -55,10 +58,10 @@ pageTest(
     await page.goto(url + LECTURE);
     await assertShown(() => currentOn(page), "3");
     const committed = accountOf(page).getByText("Committed in").first();
-    assert.deepEqual([
-      await committed.isVisible(),
-      await accountOf(page).getByText("discarded x=2").isVisible(),
-    ], [false, false]);
+    assert.deepEqual(
+      [await committed.isVisible(), await accountOf(page).getByText("discarded x=2").isVisible()],
+      [false, false],
+    );
 
     await accountOf(page).getByRole("button", { name: "Show 1 more line" }).click();
 

@@ -51,10 +51,11 @@ pageTest("a presenter's keys and Back turn the story's pages", "blank", async ({
   await shows("stuck on one disk");
 
   for (
-    const [key, text] of [["PageUp", "still thinks it leads"], ["PageUp", "Every member has x=1"], [
-      "PageDown",
-      "still thinks it leads",
-    ]]
+    const [key, text] of [
+      ["PageUp", "still thinks it leads"],
+      ["PageUp", "Every member has x=1"],
+      ["PageDown", "still thinks it leads"],
+    ]
   ) {
     await page.keyboard.press(key);
     await shows(text);

@@ -135,10 +135,10 @@ async function typeAtRandom(sender: Sender, prng: Prng): Promise<void> {
     () => sender.send(deleteRangeRequest({ key: utf8("/app~"), rangeEnd: prefixEnd(utf8("/app~")) })),
     () => sender.send(rangeRequest(keys())),
     () => {
-      const target = prng.pick([{ kind: "value", value: utf8(sender.word()) }, {
-        kind: "mod",
-        value: revision(),
-      }]);
+      const target = prng.pick([
+        { kind: "value", value: utf8(sender.word()) },
+        { kind: "mod", value: revision() },
+      ]);
       const compare = [{ key: utf8(key()), rangeEnd: utf8(""), result: "equal", target }];
       return sender.send(
         txnRequest({ compare, success: [write()], failure: [txnRequest({ success: [write()] })] }),

@@ -290,8 +290,10 @@ class Visitor {
   /** Looking never changes the run. */
   async #looking(look: () => Promise<void>): Promise<void> {
     await this.#hold();
-    const recorded =
-      () => [this.player.lane.id, this.player.archive.filter((one) => !isClockEvent(one)).length];
+    const recorded = () => [
+      this.player.lane.id,
+      this.player.archive.filter((one) => !isClockEvent(one)).length,
+    ];
     const before = recorded();
     await this.#tab.loop.settle(look());
     assert.deepEqual(recorded(), before);

@@ -30,11 +30,10 @@ Deno.test("a link tells the same story after wiped and full disks, handovers, ba
 
     const reader = await throughLink(player, tab);
 
-    assert.deepEqual([seed, storyOf(reader), pictureOf(reader.frame)], [
-      seed,
-      storyOf(player),
-      pictureOf(player.frame),
-    ]);
+    assert.deepEqual(
+      [seed, storyOf(reader), pictureOf(reader.frame)],
+      [seed, storyOf(player), pictureOf(player.frame)],
+    );
   }
 });
 

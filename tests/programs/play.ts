@@ -59,9 +59,12 @@ export async function play({ etcd = null, libraries, fault, target, ttl, electio
     const admin = new Etcd3({ hosts: others[0].clientUrl });
     bench.keep({ kill: () => Promise.resolve(admin.close()) });
     const running = Object.entries(libraries).map(([name, [command, ...args]]) => {
-      const programs = new MemberProcess(command, [...args, String(ttl), ...endpoints], {}, {
-        stdin: "piped",
-      });
+      const programs = new MemberProcess(
+        command,
+        [...args, String(ttl), ...endpoints],
+        {},
+        { stdin: "piped" },
+      );
       return [name, bench.keep(programs)];
     });
     await Promise.all(running.map(([, programs]) => programs.printed(/^ready$/m)));

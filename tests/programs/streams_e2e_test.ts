@@ -188,9 +188,10 @@ Deno.test("the renewals of ctl's locks require a leader", () =>
   withBench(async (bench) => {
     const headers = Promise.withResolvers(), [[port]] = freePorts(1);
     const server = http2.createServer().listen(port, "127.0.0.1").on("stream", (stream, sent) => {
-      stream.on("error", () => {}).respond({ ":status": 200, "content-type": "application/grpc" }, {
-        waitForTrailers: true,
-      });
+      stream.on("error", () => {}).respond(
+        { ":status": 200, "content-type": "application/grpc" },
+        { waitForTrailers: true },
+      );
       stream.on("wantTrailers", () => stream.sendTrailers({ "grpc-status": "0" }));
       const method = [rpc.Maintenance.method.status, Lease.method.leaseGrant].find((one) =>
         pathOf(one) === sent[":path"]

@@ -215,9 +215,12 @@ claim(
   async ({ cluster, shell, leader }) => {
     const run = (words: string) => shell.run(etcdctl(leader, words));
     const put = async () =>
-      (await askMember(leader.clientUrl, "/v3/kv/put", { key: btoa("x"), value: btoa("v".repeat(65_536)) }, {
-        timeoutMs: 8_000,
-      })).error ?? "ok";
+      (await askMember(
+        leader.clientUrl,
+        "/v3/kv/put",
+        { key: btoa("x"), value: btoa("v".repeat(65_536)) },
+        { timeoutMs: 8_000 },
+      )).error ?? "ok";
     assert(await waitFor(async () => /space exceeded/.test(await put())));
 
     await run(`compaction --physical ${JSON.parse(await run("get x --keys-only -w json")).header.revision}`);

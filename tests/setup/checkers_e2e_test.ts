@@ -90,10 +90,10 @@ function histogram(name: string, [fast, middle, slow]: readonly string[]) {
 }
 
 function sizes(bad: string, good: string) {
-  return [["etcd_mvcc_db_total_size_in_bytes{E}", bad, good], [
-    "etcd_server_quota_backend_bytes{E}",
-    "100x200",
-  ]] as const;
+  return [
+    ["etcd_mvcc_db_total_size_in_bytes{E}", bad, good],
+    ["etcd_server_quota_backend_bytes{E}", "100x200"],
+  ] as const;
 }
 
 toolTest(

@@ -40,11 +40,10 @@ Deno.test("named sites without round trips are zones, and a typed placement keep
   for (const rest of ["", " --rtt local=1"]) {
     const { placement, endpoints, notices } = jsonOf(`--choose us-east-1a,us-east-1b,us-east-1c${rest}`);
 
-    assert.deepEqual([placement, endpoints.length, notices], [
-      "us-east-1a=1,us-east-1b=1,us-east-1c=1",
-      3,
-      [],
-    ]);
+    assert.deepEqual(
+      [placement, endpoints.length, notices],
+      ["us-east-1a=1,us-east-1b=1,us-east-1c=1", 3, []],
+    );
   }
   assert.deepEqual(jsonOf("a=1,b=1,c=1").roundTrips.map(({ ms }) => ms), [2, 30, 30]);
 });

@@ -46,10 +46,11 @@ Deno.test("without a placement, it prints the table for 1 to 9 members", () => {
 
 Deno.test("bad input is a usage error with an example, in the chosen language", () => {
   for (
-    const [line, message] of [["2,2+1", /like 2\+2\+1/], ["2+1 --rtt A-C=3 --lang zh", /现有站点：A, B/], [
-      "--rtt 5",
-      /needs a/,
-    ]] as const
+    const [line, message] of [
+      ["2,2+1", /like 2\+2\+1/],
+      ["2+1 --rtt A-C=3 --lang zh", /现有站点：A, B/],
+      ["--rtt 5", /needs a/],
+    ] as const
   ) {
     assert.throws(() => printed(line), (error) => error instanceof UsageError && message.test(error.message));
   }

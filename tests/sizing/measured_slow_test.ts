@@ -98,11 +98,11 @@ Deno.test("links at the ends of their sliders are measured like any others", () 
   const none = { min: 0, max: 0 };
   const longest = { min: 100_000, max: 100_000 };
   for (
-    const [within, disk, latencyMs] of [[none, none, 0], [longest, none, 2_000], [
-      none,
-      longest,
-      1_000,
-    ]] as const
+    const [within, disk, latencyMs] of [
+      [none, none, 0],
+      [longest, none, 2_000],
+      [none, longest, 1_000],
+    ] as const
   ) {
     const links: LinkPlan = { ...LINK_PLANS.lan, name: "custom", within, between: [within], disk };
     const findings = measure(writeTasks({ links, seed: SEED, blockCount: 1, sizes: [3] }));

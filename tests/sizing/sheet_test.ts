@@ -87,10 +87,10 @@ Deno.test("the quota is at least twice the highest estimated peak, up to etcd's 
 
     const wantedGib = Math.max(2, Math.ceil(2 * capacity.peakRangeBytes.max / 2 ** 30));
 
-    assert.deepEqual([advice.quotaBytes / 2 ** 30, risk === "database"], [
-      Math.min(8, wantedGib),
-      wantedGib > 8,
-    ]);
+    assert.deepEqual(
+      [advice.quotaBytes / 2 ** 30, risk === "database"],
+      [Math.min(8, wantedGib), wantedGib > 8],
+    );
   }
 });
 

@@ -60,10 +60,11 @@ Deno.test("released links keep their figures, and get less memory only with a fl
 
     const { workload, needs } = adviceFor(description);
 
-    assert.deepEqual([healthyLatenciesMs(description), mib(capacityOf(description.workload).peakBytes)], [
-      latencies,
-      databaseMib,
-    ], link);
+    assert.deepEqual(
+      [healthyLatenciesMs(description), mib(capacityOf(description.workload).peakBytes)],
+      [latencies, databaseMib],
+      link,
+    );
     assert.equal(needs!.memoryBytes.max, footprintOf({ ...workload, release: "3.5" }).memoryBytes.max, link);
     if (workload.snapshotCount === null) {
       assert.deepEqual(
@@ -156,10 +157,11 @@ Deno.test("an address names its page, and one without a page opens the playgroun
     "lab",
     "learn",
   ]);
-  assert.deepEqual(["#/", "#/watch", "#/no/where"].map((hash) => parseHash(hash).path), [[], [], [
-    "no",
-    "where",
-  ]]);
+  assert.deepEqual(["#/", "#/watch", "#/no/where"].map((hash) => parseHash(hash).path), [
+    [],
+    [],
+    ["no", "where"],
+  ]);
   assert.equal(hashOf("playground"), "#/");
 });
 
@@ -200,10 +202,13 @@ Deno.test("Set up gets a machine for each voter, in its site, and the timeouts f
   assert.deepEqual(far.timeouts, { heartbeatMs: 150, electionMs: 1_500 });
   assert.equal(printPlacement({ sites: sitesOf(far) }), "fra=2,lon=1");
   const chinese = formFor(placementOf([{ name: "北京", voters: 2 }, { name: "上海", voters: 1 }]));
-  assert.deepEqual([printPlacement({ sites: sitesOf(chinese) }), chinese.timeouts], ["北京=2,上海=1", {
-    heartbeatMs: 100,
-    electionMs: 1_000,
-  }]);
+  assert.deepEqual(
+    [printPlacement({ sites: sitesOf(chinese) }), chinese.timeouts],
+    ["北京=2,上海=1", {
+      heartbeatMs: 100,
+      electionMs: 1_000,
+    }],
+  );
   assert.equal(printPlacement({ sites: sitesOf(formFor(placementOf([5]))) }), "5");
 });
 

@@ -107,10 +107,10 @@ Deno.test("the nearest better placement comes with the change that leads to it",
     ] as const
   ) {
     const better = nearestBetter(read(from))!;
-    assert.deepEqual([printPlacement(better.placement), changeSentence(read(from), better, TOLERANCE_EN)], [
-      to,
-      change,
-    ]);
+    assert.deepEqual(
+      [printPlacement(better.placement), changeSentence(read(from), better, TOLERANCE_EN)],
+      [to, change],
+    );
   }
   assert.equal(nearestBetter(read("3+3+3")), null);
 });

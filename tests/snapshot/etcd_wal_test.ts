@@ -24,11 +24,10 @@ Deno.test("a log continues from segment to segment", () => {
 
   assert.deepEqual(wal.identity, { clusterId: "0000000000000003", memberId: "0000000000000002" });
   assert.deepEqual(wal.hardState, { term: 2, vote: "0000000000000002", commit: 2 });
-  assert.deepEqual(wal.entries.map(({ index, term, data }) => [index, term, data.length]), [[1, 1, 1], [
-    2,
-    1,
-    1,
-  ]]);
+  assert.deepEqual(wal.entries.map(({ index, term, data }) => [index, term, data.length]), [
+    [1, 1, 1],
+    [2, 1, 1],
+  ]);
   // Without the oldest segments, as after a snapshot, the chain starts from the checksum in the first segment
   // that is left.
   const later = readEtcdWal(log.segments.slice(1));

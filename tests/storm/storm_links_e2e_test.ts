@@ -101,17 +101,20 @@ async function peer(id: MemberId, port: number, listenPort: number) {
   const url = `http://127.0.0.1:${listenPort}`;
   const endpoint = { url, scheme: "http", host: "127.0.0.1", port: listenPort } as const;
   assert.equal(await host.listen([{ endpoint, flag: "listen-peer-urls" }]), null);
-  host.start({ id, clusterId: clusterId("00000000000000cc"), peerUrls }, {
-    onFrame: (frame) => received.push(frame.slice()),
-    onSnapshot: () => {},
-    onUnreachable: () => {},
-    onSnapshotSent: () => {},
-    listMembers: (onList) => onList([]),
-    isRemoved: () => false,
-    onRemoved: () => {},
-    info: () => {},
-    warn: () => {},
-  });
+  host.start(
+    { id, clusterId: clusterId("00000000000000cc"), peerUrls },
+    {
+      onFrame: (frame) => received.push(frame.slice()),
+      onSnapshot: () => {},
+      onUnreachable: () => {},
+      onSnapshotSent: () => {},
+      listMembers: (onList) => onList([]),
+      isRemoved: () => false,
+      onRemoved: () => {},
+      info: () => {},
+      warn: () => {},
+    },
+  );
   return { host, heard: received, address: { id, peerUrls } };
 }
 

@@ -22,13 +22,17 @@ export async function runWatchers(session: Session, prng: Prng): Promise<void> {
 
 async function followAll(session: Session, member: number): Promise<void> {
   for (let start = session.watched + 1; session.isWatching; await sleep(RETRY_MS)) {
-    await follow(session, { member, span: WATCHED, start, replies: [] }, {
-      forMs: 5_000,
-      onReply({ events, compacted }) {
-        for (const { kv } of events) if (kv.mod === session.watched + 1) session.watched += 1;
-        start = compacted === undefined ? (events.at(-1)?.kv.mod ?? start - 1) + 1 : session.watched + 1;
+    await follow(
+      session,
+      { member, span: WATCHED, start, replies: [] },
+      {
+        forMs: 5_000,
+        onReply({ events, compacted }) {
+          for (const { kv } of events) if (kv.mod === session.watched + 1) session.watched += 1;
+          start = compacted === undefined ? (events.at(-1)?.kv.mod ?? start - 1) + 1 : session.watched + 1;
+        },
       },
-    });
+    );
   }
 }
 

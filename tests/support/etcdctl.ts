@@ -67,9 +67,12 @@ export class EtcdctlSession {
     args: readonly string[],
     options: { readonly isInteractive?: boolean } = {},
   ) {
-    this.#process = new MemberProcess("etcdctl", ["--endpoints", endpoints, ...args], { ETCDCTL_API: "3" }, {
-      stdin: options.isInteractive ? "piped" : "null",
-    });
+    this.#process = new MemberProcess(
+      "etcdctl",
+      ["--endpoints", endpoints, ...args],
+      { ETCDCTL_API: "3" },
+      { stdin: options.isInteractive ? "piped" : "null" },
+    );
     this.#stdin = this.#process.stdin?.getWriter() ?? null;
   }
 

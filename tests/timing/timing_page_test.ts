@@ -88,10 +88,10 @@ pageTest(
     await accountOf(page).getByText(/You set message loss/).first().waitFor();
 
     const [first, second, ...rest] = await chaptersOn(page);
-    assert.deepEqual([first, rest.at(-1)], [
-      "You set the round trip to 50 ms.",
-      "You set message loss to 10%.",
-    ]);
+    assert.deepEqual(
+      [first, rest.at(-1)],
+      ["You set the round trip to 50 ms.", "You set message loss to 10%."],
+    );
     assert.match(second, /^You crashed/);
     assert.equal(rest.filter((title) => title.startsWith("You set")).length, 1);
     await page.evaluate(() => flotilla.pauseClock());

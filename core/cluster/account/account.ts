@@ -152,13 +152,15 @@ export class AccountBuilder {
     if (lastIndex === 0) return;
     if (heading.kind === "start" && heading.from !== "midway") {
       this.#ledger.retitle({ kind: "start", from: "disks" });
-    } else {this.#ledger.add({
+    } else {
+      this.#ledger.add({
         kind: "recovered",
         member,
         term,
         lastIndex,
         ...(tornBytes > 0 && { tornBytes }),
-      });}
+      });
+    }
   }
 
   #stop(member: MemberId): void {

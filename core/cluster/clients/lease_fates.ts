@@ -110,11 +110,13 @@ export class LeaseFates {
     this.#waiting = this.#waiting.filter((one) => !isDue(one));
     for (const one of due) {
       if ("how" in one) this.#tellEnd(one, ids, nowMs);
-      else {this.#tell({
+      else {
+        this.#tell({
           kind: "registered",
           count: 1,
           names: [nameText({ key: one.registered, isPrefix: false })],
-        });}
+        });
+      }
     }
     for (const [id, { end, member }] of this.#losses) {
       const isWell = member.responds(nowMs) && member.leaderlessAtMs < member.heardAtMs;

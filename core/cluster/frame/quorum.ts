@@ -122,7 +122,7 @@ export function isWhole(frame: ClusterFrame): boolean {
   const facts = factsOf(frame), voters = votersIn(facts.config);
   return voters.every((id) =>
     contactsOf(facts, id).filter((other) => hasVote(facts, memberIn(facts, id)!, other.id)).length ===
-      voters.length
+    voters.length
   );
 }
 

@@ -54,19 +54,22 @@ export function shrinkRun<Found extends BrokenRun>(
 ): Found {
   const { plan, actions, violation: result } = found;
   let spent = 0;
-  const small = smallest<ClusterPlan, ClusterAction, RunViolation>({ plan, actions, result }, {
-    play: (plan, actions, best) => {
-      if (spent > spentMax) return null;
-      // A failed try is as long as the best run.
-      spent += best.result.eventNumber;
-      const violation = playTo({ plan, actions }, Math.ceil(best.result.atMs) + LATER_MS, eventsMax);
-      if (violation === null || violationKey(violation) !== violationKey(best.result)) return null;
-      return { plan, actions: actions.filter(({ atMs }) => atMs <= violation.atMs), result: violation };
+  const small = smallest<ClusterPlan, ClusterAction, RunViolation>(
+    { plan, actions, result },
+    {
+      play: (plan, actions, best) => {
+        if (spent > spentMax) return null;
+        // A failed try is as long as the best run.
+        spent += best.result.eventNumber;
+        const violation = playTo({ plan, actions }, Math.ceil(best.result.atMs) + LATER_MS, eventsMax);
+        if (violation === null || violationKey(violation) !== violationKey(best.result)) return null;
+        return { plan, actions: actions.filter(({ atMs }) => atMs <= violation.atMs), result: violation };
+      },
+      eventCountOf: ({ eventNumber }) => eventNumber,
+      simpler: SIMPLER,
+      triesMax: TRIES_MAX,
     },
-    eventCountOf: ({ eventNumber }) => eventNumber,
-    simpler: SIMPLER,
-    triesMax: TRIES_MAX,
-  });
+  );
   return { ...found, plan: small.plan, actions: small.actions, violation: small.result };
 }
 

@@ -88,17 +88,20 @@ export function smallest<Plan, Action extends ClusterAction, Result>(
  */
 export function shrink(plan: HuntPlan, found: HuntResult, triesMax = 400) {
   const targetViolation = violationKey(found.failure!);
-  return smallest<HuntPlan, OperatorAction, HuntResult>({ plan, actions: found.actions, result: found }, {
-    play: (plan, script) => {
-      const result = runPlan(plan, script);
-      if (result.failure === null || violationKey(result.failure) !== targetViolation) return null;
-      // Without the actions that had no effect or came after the end.
-      return { plan, actions: result.actions, result };
+  return smallest<HuntPlan, OperatorAction, HuntResult>(
+    { plan, actions: found.actions, result: found },
+    {
+      play: (plan, script) => {
+        const result = runPlan(plan, script);
+        if (result.failure === null || violationKey(result.failure) !== targetViolation) return null;
+        // Without the actions that had no effect or came after the end.
+        return { plan, actions: result.actions, result };
+      },
+      eventCountOf: ({ eventCount }) => eventCount,
+      simpler: SIMPLER,
+      triesMax,
     },
-    eventCountOf: ({ eventCount }) => eventCount,
-    simpler: SIMPLER,
-    triesMax,
-  });
+  );
 }
 
 const SIMPLER: readonly ((plan: HuntPlan) => HuntPlan)[] = [

@@ -150,9 +150,8 @@ function ownLoss(evidence: Evidence): Finding | null {
   const isRemembered = stored.members.some((member) => {
     const answer = answerOf(member, evidence);
     return answer !== undefined && isOurs(answer, evidence) && !isEmpty(answer.holdings) &&
-      answer.holdings?.details?.hasLeader === false && answer.members.some((one) =>
-        one.id === id && hasServed(one)
-      );
+      answer.holdings?.details?.hasLeader === false &&
+      answer.members.some((one) => one.id === id && hasServed(one));
   });
   return leader !== "known" && isBlank(holdings) && isRemembered
     ? mistake("lostData", SAY.lostData(name), SAY.findData(name))

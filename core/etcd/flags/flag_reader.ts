@@ -40,7 +40,7 @@ export function readArguments(
     const argument = argv[at]!;
     // "--" ends the flags. It must come last, because etcd takes no positional arguments.
     if (argument === "--" && at === argv.length - 1) break;
-    const parts = /^--?([^-=][^=]*)(?:=(.*))?$/s.exec(argument);
+    const parts = /^--?([^=-][^=]*)(?:=(.*))?$/s.exec(argument);
     if (parts === null) {
       given.errors.push(
         `'${visible(argument)}' is not a valid flag; ${strayWordAdvice(argument, argv[at - 1] ?? "")}`,

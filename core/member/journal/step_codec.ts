@@ -74,10 +74,10 @@ function readMessage(reader: CompactReader): Message {
   const entries = Array.from({ length: reader.number() }, () => reader.held<Entry>());
   const snapshot = flags >= 2 ? reader.held<Message["snapshot"]>() : null;
   const reject = flags % 2 === 1;
-  return messageOf({ kind, to, logTerm, index, entries, commit, reject, rejectHint, snapshot, context }, {
-    from,
-    term: term!,
-  });
+  return messageOf(
+    { kind, to, logTerm, index, entries, commit, reject, rejectHint, snapshot, context },
+    { from, term: term! },
+  );
 }
 
 /** Whether the input has nothing but the fields of a put without credentials. */

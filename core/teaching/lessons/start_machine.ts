@@ -40,9 +40,8 @@ export function holdElections(all: readonly Machine[]): void {
       for (const one of running) one.hasWaited = true;
       continue;
     }
-    const isLed = running.filter(({ leader }) =>
-      leader === oldest
-    ).length >= majorityOf(oldest.members.length);
+    const isLed =
+      running.filter(({ leader }) => leader === oldest).length >= majorityOf(oldest.members.length);
     const term = Math.max(...running.map((one) => one.term)) + (isLed ? 0 : 1);
     // With a leader, each member publishes its name and client URLs.
     const members = oldest.members.map((member) => {

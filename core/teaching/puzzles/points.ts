@@ -159,25 +159,24 @@ function example(
 
 /** The histories of lessons, by the name in `board points NAME`. */
 export const HISTORIES: Readonly<Record<string, KeyHistory>> = {
-  late: example(["A", "write", "1", 0, 4], ["B", "read", "1", 1, 3], ["C", "write", "2", 2, 8], [
-    "B",
-    "read",
-    "1",
-    5,
-    6,
-  ], ["A", "read", "2", 7, 9]),
-  swapped: example(["A", "write", "1", 0, 4], ["B", "read", "1", 1, 3], ["C", "write", "2", 2, 8], [
-    "B",
-    "read",
-    "2",
-    5,
-    6,
-  ], ["A", "read", "1", 7, 9]),
-  unanswered: example(["A", "write", "1", 0, null], ["B", "write", "2", 1, 2], ["C", "read", "2", 3, 4], [
-    "B",
-    "read",
-    "1",
-    5,
-    6,
-  ]),
+  late: example(
+    ["A", "write", "1", 0, 4],
+    ["B", "read", "1", 1, 3],
+    ["C", "write", "2", 2, 8],
+    ["B", "read", "1", 5, 6],
+    ["A", "read", "2", 7, 9],
+  ),
+  swapped: example(
+    ["A", "write", "1", 0, 4],
+    ["B", "read", "1", 1, 3],
+    ["C", "write", "2", 2, 8],
+    ["B", "read", "2", 5, 6],
+    ["A", "read", "1", 7, 9],
+  ),
+  unanswered: example(
+    ["A", "write", "1", 0, null],
+    ["B", "write", "2", 1, 2],
+    ["C", "read", "2", 3, 4],
+    ["B", "read", "1", 5, 6],
+  ),
 };

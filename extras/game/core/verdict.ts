@@ -51,21 +51,26 @@ function responseCount(game: Game): number {
 }
 
 function decidingAnswers(game: Game, wrong: Answers): Answers {
-  return smallest<Answers, ClusterAction, Answers>({ plan: wrong, actions: [], result: wrong }, {
-    play: (plan, actions) => {
-      const reproduces = replayWith(game, plan).happenings.some((happening) =>
-        matchesViolation(happening, game.harm!)
-      );
-      return reproduces ? { plan, actions, result: plan } : null;
+  return smallest<Answers, ClusterAction, Answers>(
+    { plan: wrong, actions: [], result: wrong },
+    {
+      play: (plan, actions) => {
+        const reproduces = replayWith(game, plan).happenings.some((happening) =>
+          matchesViolation(happening, game.harm!)
+        );
+        return reproduces ? { plan, actions, result: plan } : null;
+      },
+      eventCountOf: (answers) => answers.length,
+      // Try dropping all careful answers together, then each answer on its own, latest first.
+      simpler: [
+        (answers) => answers.filter(({ question, yes }) => gradeAnswer(question, yes) === "unsafe"),
+        ...wrong.toReversed().map((left) => (answers: Answers) =>
+          answers.filter((answer) => answer !== left)
+        ),
+      ],
+      triesMax: TRIES_MAX,
     },
-    eventCountOf: (answers) => answers.length,
-    // Try dropping all careful answers together, then each answer on its own, latest first.
-    simpler: [
-      (answers) => answers.filter(({ question, yes }) => gradeAnswer(question, yes) === "unsafe"),
-      ...wrong.toReversed().map((left) => (answers: Answers) => answers.filter((answer) => answer !== left)),
-    ],
-    triesMax: TRIES_MAX,
-  }).plan;
+  ).plan;
 }
 
 function matchesViolation(happening: GameEvent, harm: SafetyViolation): boolean {

@@ -316,31 +316,35 @@ class WatchCache {
       cancel();
       goOn();
     };
-    cancel = etcd.stream({ kind: "watch", requireLeader: true }, {
-      kind: "create",
-      create: {
-        key,
-        rangeEnd: prefixEnd(key),
-        watchId: 0,
-        startRevision: this.#revision + 1,
-        prevKv: false,
-        noPut: false,
-        noDelete: false,
-        progressNotify: false,
-        fragment: false,
+    cancel = etcd.stream(
+      { kind: "watch", requireLeader: true },
+      {
+        kind: "create",
+        create: {
+          key,
+          rangeEnd: prefixEnd(key),
+          watchId: 0,
+          startRevision: this.#revision + 1,
+          prevKv: false,
+          noPut: false,
+          noDelete: false,
+          progressNotify: false,
+          fragment: false,
+        },
       },
-    }, (response, last) => {
-      if (isOver || this.#isClosed) return;
-      const result = isEtcdError(response) || response.result.kind !== "watch" ? null : response.result;
-      // If the start revision was compacted, list again.
-      if (result !== null && result.compactRevision > 0) return end(() => this.#later(() => this.#list()));
-      if (last || result === null || result.cancelled) return end(() => this.#later(() => this.#watch()));
-      for (const { kv } of result.events) {
-        this.#revision = Math.max(this.#revision, kv.modRevision);
-        const name = fromUtf8(kv.key);
-        if (!this.#missing.delete(name)) this.#seen.add(name);
-      }
-    });
+      (response, last) => {
+        if (isOver || this.#isClosed) return;
+        const result = isEtcdError(response) || response.result.kind !== "watch" ? null : response.result;
+        // If the start revision was compacted, list again.
+        if (result !== null && result.compactRevision > 0) return end(() => this.#later(() => this.#list()));
+        if (last || result === null || result.cancelled) return end(() => this.#later(() => this.#watch()));
+        for (const { kv } of result.events) {
+          this.#revision = Math.max(this.#revision, kv.modRevision);
+          const name = fromUtf8(kv.key);
+          if (!this.#missing.delete(name)) this.#seen.add(name);
+        }
+      },
+    );
     this.#watchEnd(etcd, () => end(() => this.#watch()));
   }
 

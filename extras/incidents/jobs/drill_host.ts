@@ -111,9 +111,10 @@ export class DrillHost {
     // Keep earlier input from the same millisecond.
     const inputs = drill.inputs.slice(0, input);
     this.#set(
-      replay({ incident: drill.incident, day: drill.day, behaviour: drill.behaviour, inputs }, {
-        untilMs: atMs + 1,
-      }),
+      replay(
+        { incident: drill.incident, day: drill.day, behaviour: drill.behaviour, inputs },
+        { untilMs: atMs + 1 },
+      ),
     );
   }
 

@@ -72,10 +72,13 @@ Deno.test("rewinding to a command restores the state before it, even if the comm
   host.handle({ kind: "goBack", command: 2 });
 
   const { state, lines, isNew } = last("state");
-  assert.deepEqual([isNew, state.machine, lines.map(({ text }) => text)], [true, "infra2", [
-    "ssh infra2",
-    "sleep 1",
-  ]]);
+  assert.deepEqual(
+    [isNew, state.machine, lines.map(({ text }) => text)],
+    [true, "infra2", [
+      "ssh infra2",
+      "sleep 1",
+    ]],
+  );
   assert.ok(state.nowMs < nowMs - 1_000);
   host.handle({ kind: "act", action: { kind: "line", text: "etcdctl get alpha" } });
   host.advance(100);

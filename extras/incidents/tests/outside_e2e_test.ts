@@ -84,12 +84,10 @@ Deno.test("every shim script is valid for a POSIX shell, and so is bash's start 
 });
 
 Deno.test("sudo in a drill runs the command as it stands, with the variables before it", () => {
-  const { sudo } = programs({ root: "/tmp", own: "/tmp" }, {
-    ask: [],
-    asking: ["journalctl"],
-    tools: "",
-    restore: null,
-  });
+  const { sudo } = programs(
+    { root: "/tmp", own: "/tmp" },
+    { ask: [], asking: ["journalctl"], tools: "", restore: null },
+  );
   const run = (...args: string[]) => {
     const { stdout } = new Deno.Command("sh", { args: ["-c", sudo!, "sudo", ...args] }).outputSync();
     return new TextDecoder().decode(stdout);
@@ -110,12 +108,10 @@ Deno.test("etcdctl in a drill is the one beside its etcd, and never reaches this
     }
     // No other etcdctl can be found.
     Deno.symlinkSync("/usr/bin/sed", `${folder}/path/sed`);
-    const { etcdctl } = programs({ root: folder, own: folder }, {
-      ask: [],
-      asking: ["journalctl"],
-      tools: "",
-      restore: null,
-    });
+    const { etcdctl } = programs(
+      { root: folder, own: folder },
+      { ask: [], asking: ["journalctl"], tools: "", restore: null },
+    );
     const run = (endpoints: string, tools: string, ...args: string[]) => {
       const { stdout } = new Deno.Command("/bin/sh", {
         args: ["-c", etcdctl!, "etcdctl", ...args],

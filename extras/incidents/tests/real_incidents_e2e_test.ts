@@ -93,11 +93,10 @@ toolTest(
       assert.equal(await curl(`${asPage} -d value=v ${first.clientUrl}/v2/keys/queue`), "404");
       assert.equal(await curl(`${asPage} -H host:other.example ${first.clientUrl}/metrics`), "421");
       assert.match(await curl(`${first.clientUrl}/version`), /etcdserver/);
-      assert.deepEqual([await exported(0), await exported(1), await exported(256)], [
-        ["exported-a", "exported-b"],
-        ["exported-a"],
-        ["exported-a", "exported-b"],
-      ]);
+      assert.deepEqual(
+        [await exported(0), await exported(1), await exported(256)],
+        [["exported-a", "exported-b"], ["exported-a"], ["exported-a", "exported-b"]],
+      );
     } finally {
       await drill.end();
     }
@@ -131,13 +130,18 @@ toolTest(
     const folder = Deno.makeTempDirSync({ prefix: "flotilla-tcp-" });
     const task = denoJson.tasks.incident.command.replace(/^deno /, "");
     const command = `${Deno.execPath()} ${task} quota-full --etcd etcd`;
-    const drill = new MemberProcess("script", ["-qec", command, "/dev/null"], {
-      INIT_CWD: folder,
-      TMPDIR: folder,
-      SHELL: "/bin/bash",
-      // Settings of the user's that would lead to another cluster.
-      ETCDCTL_ENDPOINTS: "http://127.0.1.19:1",
-    }, { stdin: "piped" });
+    const drill = new MemberProcess(
+      "script",
+      ["-qec", command, "/dev/null"],
+      {
+        INIT_CWD: folder,
+        TMPDIR: folder,
+        SHELL: "/bin/bash",
+        // Settings of the user's that would lead to another cluster.
+        ETCDCTL_ENDPOINTS: "http://127.0.1.19:1",
+      },
+      { stdin: "piped" },
+    );
     const keyboard = drill.stdin!.getWriter();
     const type = (line: string) => keyboard.write(new TextEncoder().encode(`${line}\n`));
     try {
@@ -186,9 +190,12 @@ if (canHaveOwnMounts()) {
       await drillsEnded();
       const folder = Deno.makeTempDirSync({ prefix: "flotilla-tcp-" });
       const command = [...denoJson.tasks.incident.command.split(" ").slice(1), "disk-full", "--etcd", "etcd"];
-      const drill = new MemberProcess(Deno.execPath(), command, { INIT_CWD: folder, TMPDIR: folder }, {
-        stdin: "piped",
-      });
+      const drill = new MemberProcess(
+        Deno.execPath(),
+        command,
+        { INIT_CWD: folder, TMPDIR: folder },
+        { stdin: "piped" },
+      );
       const keyboard = drill.stdin!.getWriter();
       await keyboard.write(
         new TextEncoder().encode(

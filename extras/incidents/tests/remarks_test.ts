@@ -112,9 +112,10 @@ Deno.test("a rule fires at the first value beyond its threshold, and a drill wit
     isFromStart: false,
     worstBefore: 0.95,
   });
-  assert.deepEqual([outcome(0.2, 0.8), outcome(null)], [{ kind: "silent", worst: 0.8 }, {
-    kind: "notMeasured",
-  }]);
+  assert.deepEqual(
+    [outcome(0.2, 0.8), outcome(null)],
+    [{ kind: "silent", worst: 0.8 }, { kind: "notMeasured" }],
+  );
 });
 
 Deno.test("a line is read-only only if all its commands are", () => {

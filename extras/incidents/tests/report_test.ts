@@ -119,10 +119,10 @@ Deno.test("a file that was edited is a command of the report, and a drill withou
       without: drill.commands[0]!.input,
     });
 
-    assert.deepEqual(commands.map(({ line, status }) => [line, status]), [["vi name.txt", 0], [
-      "cat name.txt",
-      0,
-    ]], edit);
+    assert.deepEqual(commands.map(({ line, status }) => [line, status]), [
+      ["vi name.txt", 0],
+      ["cat name.txt", 0],
+    ], edit);
     assert.match(without.lines.at(-1)!.text, /No such file/, edit);
   }
 });

@@ -37,10 +37,11 @@ async function runHere(run: ProgramRun, { out, error, gone }: Call): Promise<num
 /** The programs that show and change the machines of a drill. */
 export function machinePrograms(site: RealDatacenter): Readonly<Record<string, Program>> {
   const world = { site };
-  const shared = (
-    program: (call: { world: typeof world; machine: RealMachine; args: readonly string[] }) => ProgramRun,
-  ): Program =>
-  (call) => runHere(program({ world, machine: site.machine(call.machine)!, args: call.args }), call);
+  const shared =
+    (
+      program: (call: { world: typeof world; machine: RealMachine; args: readonly string[] }) => ProgramRun,
+    ): Program =>
+    (call) => runHere(program({ world, machine: site.machine(call.machine)!, args: call.args }), call);
   const pgrep = shared(function* ({ machine, args }) {
     const { has, rest: [pattern = ""] } = readOptions(args);
     const found = [...machine.processes].filter(([name, { pid }]) =>

@@ -93,8 +93,7 @@ ${ask("systemctl").slice(HEAD.length)}`,
 }
 
 /** Drops the options before the other words; these letters take the next word with them. */
-const SKIP_OPTIONS = (withValue: string) =>
-  `while :; do
+const SKIP_OPTIONS = (withValue: string) => `while :; do
   case \${1-} in
     -[${withValue}]) shift 2 ;;
     -*) shift ;;
@@ -165,8 +164,9 @@ case \${1--} in
 esac
 `;
 
-const NO_KILLING = (name: string) =>
-  `${HEAD}echo "${name} would also end processes that are not of this drill; use: systemctl kill etcd" >&2
+const NO_KILLING = (
+  name: string,
+) => `${HEAD}echo "${name} would also end processes that are not of this drill; use: systemctl kill etcd" >&2
 exit 1
 `;
 

@@ -18,8 +18,7 @@ PS1="$FLOTILLA_MACHINE\\$ " exec "$FLOTILLA_SH" -i
 `;
 
 /** This must also work in the old bash of macOS. */
-const BASH = (names: string) =>
-  `[ -r ~/.bashrc ] && . ~/.bashrc
+const BASH = (names: string) => `[ -r ~/.bashrc ] && . ~/.bashrc
 unalias ${names} 2>/dev/null
 unset -f ${names} 2>/dev/null
 trap - DEBUG
@@ -46,8 +45,7 @@ FLOTILLA_ZDOTDIR=$ZDOTDIR
 ZDOTDIR=$FLOTILLA_DRILL/zsh
 `;
 
-const ZSH = (names: string) =>
-  `ZDOTDIR=$FLOTILLA_ZDOTDIR
+const ZSH = (names: string) => `ZDOTDIR=$FLOTILLA_ZDOTDIR
 [ -r "$ZDOTDIR/.zshrc" ] && . "$ZDOTDIR/.zshrc"
 unalias ${names} 2>/dev/null
 unfunction ${names} precmd preexec 2>/dev/null
@@ -67,8 +65,7 @@ PROMPT="%B$FLOTILLA_MACHINE$%b "
 RPROMPT=
 `;
 
-const FISH = (names: string) =>
-  `for name in (set -nx | string match -r '^ETCD.*')
+const FISH = (names: string) => `for name in (set -nx | string match -r '^ETCD.*')
   set -e $name
 end
 for name in ${names}

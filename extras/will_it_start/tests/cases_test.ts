@@ -61,10 +61,11 @@ Deno.test("Windows line endings and a byte order mark change neither the verdict
     const other = `\ufeff${text.replaceAll("\n", "\r\n")}`;
     const [plain, marked] = [text, other].map((one) => checkPaste(one));
 
-    assert.deepEqual([marked!.outcome, markedLines(other, marked!)], [
-      plain!.outcome,
-      markedLines(text, plain!),
-    ], file);
+    assert.deepEqual(
+      [marked!.outcome, markedLines(other, marked!)],
+      [plain!.outcome, markedLines(text, plain!)],
+      file,
+    );
   }
 });
 

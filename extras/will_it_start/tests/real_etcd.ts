@@ -151,8 +151,7 @@ function networkScript(
   { isOneMachine, early, late }: { isOneMachine: boolean; early: readonly number[]; late: readonly number[] },
 ): string {
   const indexes = Array.from({ length: count }, (_, index) => index);
-  const wiring = indexes.map((index) =>
-    `ip -batch - <<E
+  const wiring = indexes.map((index) => `ip -batch - <<E
 netns add m${index}
 link add v${index} type veth peer name eth0 netns m${index}
 link set v${index} master lan up
@@ -161,21 +160,18 @@ ip -n m${index} -batch - <<E
 link set lo up
 addr add ${addressOf(index)}/24 dev eth0
 link set eth0 up
-E`
-  );
+E`);
   const usual = indexes.filter((index) => !early.includes(index) && !late.includes(index));
   // A member that joins asks for the cluster's version, which the leader decides after its election.
   const untilServing = `until grep -qs 'set initial cluster version' ${usual[0]}.log; do sleep 0.05; done`;
-  const starts = [...early, ...usual, ...late].map((index) =>
-    `${late.includes(index) ? untilServing : ""}
+  const starts = [...early, ...usual, ...late].map((index) => `${late.includes(index) ? untilServing : ""}
 : >${index}.log
 { ${
-      isOneMachine
-        ? ""
-        : `nsenter --net=/run/netns/m${index} `
-    }bash ${index}.sh 2>&1; echo; echo EXITED; } | tee ${index}.log | sed -u 's/^/${index} /' &
-until grep -qs 'now serving peer\\|EXITED' ${index}.log; do sleep 0.05; done`
-  );
+  isOneMachine
+    ? ""
+    : `nsenter --net=/run/netns/m${index} `
+}bash ${index}.sh 2>&1; echo; echo EXITED; } | tee ${index}.log | sed -u 's/^/${index} /' &
+until grep -qs 'now serving peer\\|EXITED' ${index}.log; do sleep 0.05; done`);
   return [
     "mount -t tmpfs none /run && mount --bind hosts /etc/hosts && ip link set lo up || exit",
     ...isOneMachine ? [] : ["ip link add lan up type bridge", ...wiring],

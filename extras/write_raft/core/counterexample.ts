@@ -46,8 +46,11 @@ export function counterexample(
 export function errorVerdict(code: RuleCode, { failure, args }: StudentCodeError): ErrorVerdict {
   const place = failure.place ?? (args.length === 0 ? null : locateCall(code, args));
   const { functionName, decision } = code;
-  return failsWith({ ...failure, place }, {
-    expected: failure.reason === "wrongValue" ? DECISIONS[decision].returns : null,
-    call: args.length === 0 ? null : { functionName, arguments: namedArguments(decision, args) },
-  });
+  return failsWith(
+    { ...failure, place },
+    {
+      expected: failure.reason === "wrongValue" ? DECISIONS[decision].returns : null,
+      call: args.length === 0 ? null : { functionName, arguments: namedArguments(decision, args) },
+    },
+  );
 }

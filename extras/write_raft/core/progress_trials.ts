@@ -56,18 +56,21 @@ export function playTrial(trial: ProgressTrial, plan: ClusterPlan): TrialResult 
   const asked = new Map<number, { readonly read: boolean; readonly atMs: number }>();
   const answered = { read: 0, put: 0 };
   const leaders = new Set<string>();
-  const run: SimRun = new SimRun({ plan, actions: trial.actions }, {
-    onEvent: ({ event }) => {
-      if (event.kind !== "action" || event.action.kind !== "request") return;
-      const read = event.action.request.kind === "range";
-      asked.set(run.nextRequestId - 1, { read, atMs: run.nowMs });
+  const run: SimRun = new SimRun(
+    { plan, actions: trial.actions },
+    {
+      onEvent: ({ event }) => {
+        if (event.kind !== "action" || event.action.kind !== "request") return;
+        const read = event.action.request.kind === "range";
+        asked.set(run.nextRequestId - 1, { read, atMs: run.nowMs });
+      },
+      onResponse: (requestId, response) => {
+        const question = asked.get(requestId);
+        if (question === undefined || question.atMs < trial.fromMs || response.kind === "error") return;
+        answered[question.read ? "read" : "put"] += 1;
+      },
     },
-    onResponse: (requestId, response) => {
-      const question = asked.get(requestId);
-      if (question === undefined || question.atMs < trial.fromMs || response.kind === "error") return;
-      answered[question.read ? "read" : "put"] += 1;
-    },
-  });
+  );
   while (run.nowMs < trial.endMs && run.violation === null && run.sim.eventCount < EVENTS_MAX) {
     run.advanceTo(run.nowMs + 10);
     if (run.nowMs < trial.fromMs) continue;

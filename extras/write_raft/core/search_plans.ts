@@ -29,12 +29,15 @@ const FAULT_PROFILES: Readonly<Record<DecisionKey, readonly FaultProfile[]>> = {
     { like: "lastTermBeforeLength", sizes: [5], faults: HALVES },
   ],
   quorum: [{ like: "moreThanHalf" }],
-  ballot: [{ like: "oneVotePerMember" }, {
-    like: "oneVotePerMember",
-    sizes: [5, 7],
-    cluster: { link: { delayMsMin: 0, delayMsMax: 60, lossPerMille: 0, duplicatePerMille: 400 } },
-    faults: { everyMsMax: 60 },
-  }],
+  ballot: [
+    { like: "oneVotePerMember" },
+    {
+      like: "oneVotePerMember",
+      sizes: [5, 7],
+      cluster: { link: { delayMsMin: 0, delayMsMax: 60, lossPerMille: 0, duplicatePerMille: 400 } },
+      faults: { everyMsMax: 60 },
+    },
+  ],
   stepDown: [{ like: "higherTermEndsLeadership" }],
   forgetVote: [{ like: "stepDownKeepsVote" }],
   append: [{ like: "appendNamesPrevious" }, { like: "cutOnlyWhereTermsDiffer" }],
@@ -43,11 +46,15 @@ const FAULT_PROFILES: Readonly<Record<DecisionKey, readonly FaultProfile[]>> = {
     { like: "commitWhatWasCompared" },
     { like: "commitWhatWasCompared", sizes: [5], faults: HALVES },
   ],
-  disk: [{ like: "voteOnDiskFirst" }, { like: "onDiskBeforeAcknowledged" }, {
-    like: "onDiskBeforeAcknowledged",
-    cluster: { diskDelayMsMax: 60 },
-    faults: { kinds: ["crash", "elect", "elect", "wall"], everyMsMax: 60, mendPerMille: 600 },
-  }],
+  disk: [
+    { like: "voteOnDiskFirst" },
+    { like: "onDiskBeforeAcknowledged" },
+    {
+      like: "onDiskBeforeAcknowledged",
+      cluster: { diskDelayMsMax: 60 },
+      faults: { kinds: ["crash", "elect", "elect", "wall"], everyMsMax: 60, mendPerMille: 600 },
+    },
+  ],
   read: [{ like: "readAsksQuorum" }, { like: "readAsksQuorum", sizes: [5], faults: HALVES }],
   electionTimer: [{ like: "onlyPresentLeaderHoldsOff" }],
   lateAnswer: [{

@@ -234,10 +234,10 @@ Deno.test("a failed save is reported until the next one has stored both", async 
   tab.type(" second");
   await browser.loop.pass(500);
 
-  assert.deepEqual([tab.saved.error, (await browser.open()).draft.code], [
-    null,
-    `${SUBJECT.start} first second`,
-  ]);
+  assert.deepEqual(
+    [tab.saved.error, (await browser.open()).draft.code],
+    [null, `${SUBJECT.start} first second`],
+  );
 });
 
 Deno.test("a record that a newer page has written meanwhile is left as it is", async () => {
@@ -272,11 +272,10 @@ Deno.test("the records of release 0.11.0 open whole, and survive the next change
 
   await browser.recover([old]);
   const { draft, saved, progress: read, guesses } = await browser.open();
-  assert.deepEqual([draft.code, draft.earlier[0]!.code, saved.stateOf(SUBJECT.key)], [
-    code.before,
-    code.code,
-    "done",
-  ]);
+  assert.deepEqual(
+    [draft.code, draft.earlier[0]!.code, saved.stateOf(SUBJECT.key)],
+    [code.before, code.code, "done"],
+  );
   assert.deepEqual(read.records.get(lesson!.slug)!.played, ["problem", "crash", "back"]);
   assert.deepEqual(read.leftStep(lesson!, "back")!.said, { role: ["A"] });
   assert.deepEqual(read.records.get("exam"), progress.exam);

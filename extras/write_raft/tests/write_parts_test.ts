@@ -84,10 +84,13 @@ Deno.test("stored code of format 1 opens whole, and a record of another shape is
   const pasted = "x".repeat(CODE_LENGTH_MAX + 1);
   assert.equal(asCodeRecord({ ...record, code: pasted })?.code, pasted);
   for (
-    const other of [null, "text", { ...record, format: 3 }, { ...record, code: 7 }, {
-      ...record,
-      done: "yes",
-    }]
+    const other of [
+      null,
+      "text",
+      { ...record, format: 3 },
+      { ...record, code: 7 },
+      { ...record, done: "yes" },
+    ]
   ) {
     assert.equal(asCodeRecord(other), null);
   }

@@ -195,10 +195,10 @@ const SITUATIONS: Readonly<Record<DecisionKey, (values: never) => Marks>> = {
     ],
   ],
   stepDown: ({ myTerm, messageTerm }: { myTerm: number; messageTerm: number }) =>
-    received({ name: "messageTerm", term: messageTerm, role: "candidate", shape: "vote" }, {
-      term: myTerm,
-      role: "leader",
-    }),
+    received(
+      { name: "messageTerm", term: messageTerm, role: "candidate", shape: "vote" },
+      { term: myTerm, role: "leader" },
+    ),
   forgetVote: ({ oldTerm, newTerm }: { oldTerm: number; newTerm: number }) => [
     ...[member(LEFT, "candidate", oldTerm), word("before", LEFT), argument("oldTerm", LEFT.x, 118)],
     ...[member(RIGHT, "follower", newTerm), word("after", RIGHT), argument("newTerm", RIGHT.x, 118)],
@@ -287,10 +287,10 @@ const SITUATIONS: Readonly<Record<DecisionKey, (values: never) => Marks>> = {
     ];
   },
   electionTimer: ({ leaderTerm, myTerm }: { leaderTerm: number; myTerm: number }) => [
-    ...received({ name: "leaderTerm", term: leaderTerm, role: "leader", shape: "heartbeat" }, {
-      term: myTerm,
-      role: "follower",
-    }),
+    ...received(
+      { name: "leaderTerm", term: leaderTerm, role: "leader", shape: "heartbeat" },
+      { term: myTerm, role: "follower" },
+    ),
     line("timer", `M${RIGHT.x - 31} ${RIGHT.y}a31 31 0 0 1 31 -31`),
     line("would", `M${RIGHT.x - 31} ${RIGHT.y}a31 31 0 0 0 62 0`),
   ],

@@ -47,7 +47,7 @@ const hasNoLeader: Claim = (members) => !running(members).some(({ leads }) => le
 const hasNoQuorum: Claim = (members) => running(members).length < 2;
 const follows = (members: readonly Logged[], name: string) =>
   members.find((one) => one.name === name)!.followedTerm ===
-    Math.max(...members.map(({ leads, term }) => leads ? term : 0));
+  Math.max(...members.map(({ leads, term }) => leads ? term : 0));
 
 /** Each sentence that claims something about leaders or the quorum, and what the logs must then show. */
 const CLAIMS: readonly [RegExp, (...parts: string[]) => readonly Claim[]][] = [

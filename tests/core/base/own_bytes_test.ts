@@ -9,10 +9,10 @@ Deno.test("plain data is copied out of large, mostly unused buffers without chan
   const whole = new Uint8Array([1, 2, 3]);
   const answer = {
     kind: "ok",
-    kvs: [{ key: page.subarray(5, 8), value: page.subarray(1_000, 3_000), lease: "" }, {
-      key: whole,
-      value: null,
-    }],
+    kvs: [
+      { key: page.subarray(5, 8), value: page.subarray(1_000, 3_000), lease: "" },
+      { key: whole, value: null },
+    ],
     header: { revision: 7, missing: undefined },
   };
 

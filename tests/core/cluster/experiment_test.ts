@@ -77,11 +77,10 @@ Deno.test("a second partition replaces the first, and a cut of its own stays", (
 
   const isCut = (from, to) => cluster.network.isCut(cluster.idOf(from), cluster.idOf(to));
   assert.equal(cluster.put("infra1", "x", "1").kind, "ok");
-  assert.deepEqual([isCut("infra4", "infra5"), isCut("infra5", "infra4"), isCut("infra3", "infra4")], [
-    true,
-    false,
-    true,
-  ]);
+  assert.deepEqual(
+    [isCut("infra4", "infra5"), isCut("infra5", "infra4"), isCut("infra3", "infra4")],
+    [true, false, true],
+  );
 });
 
 Deno.test("an experiment takes text for bytes, also inside a transaction", () => {

@@ -171,19 +171,17 @@ Deno.test("only a user that may read all keys of a lease sees which keys it has"
   const timeToLive = (keys: boolean, caller?: Credentials) =>
     outcomeText(member.ask({ kind: "leaseTimeToLive", id, keys }, caller));
   member.ask(putRequest({ key: utf8("a"), lease: id }), AS_ROOT);
-  assert.deepEqual([timeToLive(true, ann), timeToLive(true), timeToLive(false)], [
-    "ok",
-    "etcdserver: user name is empty",
-    "ok",
-  ]);
+  assert.deepEqual(
+    [timeToLive(true, ann), timeToLive(true), timeToLive(false)],
+    ["ok", "etcdserver: user name is empty", "ok"],
+  );
 
   member.ask(putRequest({ key: utf8("b"), lease: id }), AS_ROOT);
 
-  assert.deepEqual([timeToLive(true, ann), timeToLive(false, ann), timeToLive(true, AS_ROOT)], [
-    DENIED,
-    "ok",
-    "ok",
-  ]);
+  assert.deepEqual(
+    [timeToLive(true, ann), timeToLive(false, ann), timeToLive(true, AS_ROOT)],
+    [DENIED, "ok", "ok"],
+  );
 });
 
 Deno.test("in every release, member-wide operations and lease renewals require permission", () => {

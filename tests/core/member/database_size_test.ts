@@ -76,10 +76,10 @@ function defragment(member: ManualMember, wait = () => member.settle()): void {
 const sizesOf = ({ instance: { database } }: ManualMember) => [database.fileBytes, database.inUseBytes];
 
 for (
-  const [where, lastCount] of [["the newest entries", 3_000], [
-    "entries that a start streams",
-    20_000,
-  ]] as const
+  const [where, lastCount] of [
+    ["the newest entries", 3_000],
+    ["entries that a start streams", 20_000],
+  ] as const
 ) {
   Deno.test(`a restart keeps the size, with the peak among ${where}`, () => {
     const member = ManualMember.alone();

@@ -172,10 +172,17 @@ Deno.test("a member that is removed, loses its disk or fails an assertion stops,
     driver.stop();
     comeRound();
 
-    assert.deepEqual([driver.stopped, stops, traced.map(printedEvent)], [true, [reason], [{
-      kind: "stopped",
-      why,
-    }]]);
+    assert.deepEqual(
+      [driver.stopped, stops, traced.map(printedEvent)],
+      [
+        true,
+        [reason],
+        [{
+          kind: "stopped",
+          why,
+        }],
+      ],
+    );
     assert.deepEqual([steps.length, closed], [1, ["disk", "network"]], "each port is closed once");
   }
 });

@@ -148,11 +148,13 @@ Deno.test("a large range read takes many steps, and returns the data as of its a
       const [found, sought] = [rangeIn(response.result), rangeIn(expected)];
       assert.deepEqual([...found.kvs], [...sought.kvs], what);
       assert.equal(found.count, sought.count);
-    } else {assert.equal(
+    } else {
+      assert.equal(
         (response.result as { hash: number }).hash,
         (expected as { hash: number }).hash,
         what,
-      );}
+      );
+    }
   }
 });
 

@@ -521,9 +521,9 @@ Deno.test("a snapshot is sent again when the host reports its loss, or after a w
     let count = 0;
     for (let i = 0; i < ticks; i++) {
       member.tick();
-      count += exchangeMessages(member, { [B]: acknowledge, [C]: lags }).filter(({ kind }) =>
-        kind === "snapshot"
-      ).length;
+      count +=
+        exchangeMessages(member, { [B]: acknowledge, [C]: lags }).filter(({ kind }) => kind === "snapshot")
+          .length;
     }
     return count;
   };

@@ -140,8 +140,8 @@ Deno.test("a probe and its reply are no part of an election, for the account or 
 
   assert.deepEqual(deliveries.notes, []);
   const counted = trace.takeLine(new Cluster(1).views()[0]).messages;
-  assert.deepEqual(counted.map(({ kind, reject }) => [kind, reject]), [["heartbeat", false], [
-    "heartbeatReply",
-    false,
-  ]]);
+  assert.deepEqual(counted.map(({ kind, reject }) => [kind, reject]), [
+    ["heartbeat", false],
+    ["heartbeatReply", false],
+  ]);
 });

@@ -17,19 +17,25 @@ function refusalWith(size: number, downCount: number, addsWithQuorum: boolean) {
     clientUrls: [],
     isLearner: true,
   };
-  return refusalByConnections({ kind: "add", member: learner }, {
-    members: new ClusterMembers({ members, removed: [] }),
-    connected: members.map(({ id }) => id).filter((id) => !down.includes(id)),
-    release: addsWithQuorum ? "3.5" : "3.4",
-  });
+  return refusalByConnections(
+    { kind: "add", member: learner },
+    {
+      members: new ClusterMembers({ members, removed: [] }),
+      connected: members.map(({ id }) => id).filter((id) => !down.includes(id)),
+      release: addsWithQuorum ? "3.5" : "3.4",
+    },
+  );
 }
 
 Deno.test("since 3.5, a member may be added if the running members would still form a quorum without it", () => {
-  const cases = [[1, 0, null], [3, 0, null], [3, 1, "refused"], [4, 1, null], [5, 1, null], [
-    5,
-    2,
-    "refused",
-  ]] as const;
+  const cases = [
+    [1, 0, null],
+    [3, 0, null],
+    [3, 1, "refused"],
+    [4, 1, null],
+    [5, 1, null],
+    [5, 2, "refused"],
+  ] as const;
   for (const [size, down, expected] of cases) {
     const refusal = refusalWith(size, down, true);
     assert.equal(refusal, expected === null ? null : ETCD_ERRORS.unhealthy, `${down} of ${size} down`);

@@ -43,10 +43,10 @@ Deno.test("a member drops its own snapshot when its leader's is written first", 
   const snapshots = member.outputs.flatMap((output) =>
     output.kind === "trace" && output.event.kind === "snapshot" ? [output.event] : []
   );
-  assert.deepEqual(snapshots.map(({ what, index }) => [what, index]), [["taken", ownSnapshotIndex], [
-    "installed",
-    meta.index,
-  ]]);
+  assert.deepEqual(snapshots.map(({ what, index }) => [what, index]), [
+    ["taken", ownSnapshotIndex],
+    ["installed", meta.index],
+  ]);
   const again = recoverMember(member.options, member.disk);
   assert(again.kind === "running");
   assert.equal(again.member.view().recovered.snapshotIndex, meta.index);

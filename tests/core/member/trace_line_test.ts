@@ -32,12 +32,10 @@ Deno.test("a trace line counts messages by link and kind, lists rare events, and
     },
   });
   const applied: Output = { kind: "trace", event: { kind: "applied", index: 9, revision: 4 } };
-  collector.addStep([heartbeat, heartbeat], [
-    rejection,
-    toItself,
-    applied,
-    ...Array.from({ length: 70 }, () => cast(false)),
-  ]);
+  collector.addStep(
+    [heartbeat, heartbeat],
+    [rejection, toItself, applied, ...Array.from({ length: 70 }, () => cast(false))],
+  );
 
   const line = collector.takeLine(WATCHED_VIEW);
 

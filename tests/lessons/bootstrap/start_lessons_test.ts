@@ -113,12 +113,15 @@ for (const { step, views, phase } of played) {
     const cells = flagRowsOf(last, step, startEn).flatMap((row) => row.cells);
 
     assert.equal(phase, "revealed");
-    assert.deepEqual({
-      answer: plainText(step.texts.en.predictions[id]!.options[right[0]!]!),
-      presses: views.slice(1).map(sketch),
-      caption: captionOf(last, startEn.caption),
-      marked: cells.filter(({ differs }) => differs).map(({ value }) => value),
-    }, { marked: [], ...EXPECTED[step.id] });
+    assert.deepEqual(
+      {
+        answer: plainText(step.texts.en.predictions[id]!.options[right[0]!]!),
+        presses: views.slice(1).map(sketch),
+        caption: captionOf(last, startEn.caption),
+        marked: cells.filter(({ differs }) => differs).map(({ value }) => value),
+      },
+      { marked: [], ...EXPECTED[step.id] },
+    );
   });
 }
 

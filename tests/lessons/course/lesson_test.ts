@@ -157,11 +157,10 @@ Deno.test("a lesson proceeds from question to prediction, experiment and verdict
 
   assert.equal(run.phase, "revealed");
   const [reveal] = run.reveals();
-  assert.deepEqual({ said: reveal!.said, right: reveal!.right, judgement: reveal!.judgement }, {
-    said: ["A"],
-    right: ["B"],
-    judgement: { right: false, answers: ["A"] },
-  });
+  assert.deepEqual(
+    { said: reveal!.said, right: reveal!.right, judgement: reveal!.judgement },
+    { said: ["A"], right: ["B"], judgement: { right: false, answers: ["A"] } },
+  );
   assert.equal(reveal!.decidedAt, run.checklist()[0]!.decidedAt);
   assert(reveal!.decidedAt! > 0);
   assert(run.next());

@@ -193,10 +193,9 @@ Deno.test("every word, flag and command of the tutorials occurs in both language
     ],
   ];
   for (const language of LANGUAGES) {
-    const text = course.lessons.map(({ slug }) =>
-      readFileSync(`${LESSONS_FOLDER}${slug}/${language}.md`, "utf8")
-    )
-      .join("\n") + readFileSync(`${LESSONS_FOLDER}glossary.md`, "utf8");
+    const text =
+      course.lessons.map(({ slug }) => readFileSync(`${LESSONS_FOLDER}${slug}/${language}.md`, "utf8"))
+        .join("\n") + readFileSync(`${LESSONS_FOLDER}glossary.md`, "utf8");
     const missing = words.filter((word) => !text.toLowerCase().includes(word.toLowerCase()));
 
     assert.deepEqual(missing, [], language);

@@ -17,7 +17,7 @@ pageTest(
     const chosenAnswer = (item: (typeof items)[number]) => item.kind === "sizing" ? item.options[0] : "no";
     const rights = items.map((item) =>
       (item.kind !== "picture" ? item.answer : item.verdict.kind === "possible" ? "yes" : "no") ===
-        chosenAnswer(item)
+      chosenAnswer(item)
     );
     await page.goto(`${url}#/learn/exam?seed=${SEED}`);
     await page.waitForSelector("[data-exam=asking]");

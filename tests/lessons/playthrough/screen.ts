@@ -28,9 +28,9 @@ export function readScreen([slug, before]: readonly [string, string]): Screen | 
   if (
     panel === undefined ||
     all(
-        "[data-navigating], [data-handover], [aria-busy=true], main:not([data-table], .done):not(:has([data-member]))",
-      )
-        .length > 0
+      "[data-navigating], [data-handover], [aria-busy=true], main:not([data-table], .done):not(:has([data-member]))",
+    )
+      .length > 0
   ) return null;
   const { step = "", phase = "" } = panel.dataset;
   const filled = all("main .btn.primary");

@@ -21,10 +21,12 @@ export function replay({ lines, times }) {
       const [atMs, name, line] = left.shift();
       const { leader } = line?.glance ?? {};
       if (line === null) observer.close(name);
-      else {observer.take({
+      else {
+        observer.take({
           ...line,
           glance: { ...line.glance, id: name, leader: leader && nameOf.get(leader) },
-        }, atMs);}
+        }, atMs);
+      }
     }
     const seen = observer.look(names, nowMs);
     pictures.push({ atMs: nowMs, boxes: seen.boxes });

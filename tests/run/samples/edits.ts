@@ -11,9 +11,21 @@ interface Field {
 }
 
 const NUMBERS = [0, 1, 2, -1, 0.5, 1e-9, 999, 1e6, 2 ** 32, 1e13, Number.MAX_SAFE_INTEGER, 2 ** 63, 1e300];
-const OTHERS = [undefined, null, true, false, 1, "", "50", "constructor", "0".repeat(16), [], [null], {}, {
-  $b: "",
-}];
+const OTHERS = [
+  undefined,
+  null,
+  true,
+  false,
+  1,
+  "",
+  "50",
+  "constructor",
+  "0".repeat(16),
+  [],
+  [null],
+  {},
+  { $b: "" },
+];
 
 /** @returns what it has changed. */
 export function editField(run: Parent, prng: Prng): string {

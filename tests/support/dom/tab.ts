@@ -249,10 +249,10 @@ export class Tab {
       process: undefined,
       isSecureContext: true,
       reportError: complain("uncaught"),
-      console: new Proxy({
-        error: complain("console"),
-        log: (...parts: unknown[]) => this.onLog(parts.join(" ")),
-      }, { get: (methods, name) => Reflect.get(methods, name) ?? ignore }),
+      console: new Proxy(
+        { error: complain("console"), log: (...parts: unknown[]) => this.onLog(parts.join(" ")) },
+        { get: (methods, name) => Reflect.get(methods, name) ?? ignore },
+      ),
       fetch: (url: string, init: RequestInit = {}) =>
         String(url).startsWith("data:") ? inlinedAsset(String(url)) : this.onFetch(url, init),
       navigator: {

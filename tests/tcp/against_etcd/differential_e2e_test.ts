@@ -107,10 +107,11 @@ const FRESH_SEED = crypto.getRandomValues(new Uint32Array(1))[0]!;
 const SEED = FLAGS.seed ?? (FLAGS.fresh ? FRESH_SEED : FIXED_SEED);
 
 for (
-  const [what, play] of [["a random script", playKeys], ["a script of users", playUsers], [
-    "watches of large values",
-    playLargeValues,
-  ]] as const
+  const [what, play] of [
+    ["a random script", playKeys],
+    ["a script of users", playUsers],
+    ["watches of large values", playLargeValues],
+  ] as const
 ) {
   etcdTest(`a member answers ${what} as a real etcd does`, async (directory) => {
     // Password hashing is slow by design, and that cost is not tested here.
@@ -228,12 +229,11 @@ async function playLargeValues(seed: number, sides: Sides): Promise<void> {
   }
   const history = await historyOf(endpoints[0], 2, to);
   const all = { key: btoa("a"), range_end: btoa("d"), start_revision: 2 };
-  const watches = [all, { ...all, prev_kv: true }, {
-    ...all,
-    prev_kv: true,
-    fragment: true,
-    watch_id: "9223372036854775806",
-  }];
+  const watches = [
+    all,
+    { ...all, prev_kv: true },
+    { ...all, prev_kv: true, fragment: true, watch_id: "9223372036854775806" },
+  ];
   watches.push(...Array.from({ length: 6 }, () => randomWatch(prng, { from: 2, to })));
   await Promise.all(watches.map((watch) => compareWatch(endpoints, watch, history)));
 }

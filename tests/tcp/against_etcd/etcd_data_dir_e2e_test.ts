@@ -42,8 +42,13 @@ const WITH_STOPPED_ETCD: readonly Mistake[] = [
   },
   {
     name: "another member's name and URLs, and --force-new-cluster",
-    flags:
-      () => ["--name", "other", "--initial-advertise-peer-urls", "http://127.0.0.1:1", "--force-new-cluster"],
+    flags: () => [
+      "--name",
+      "other",
+      "--initial-advertise-peer-urls",
+      "http://127.0.0.1:1",
+      "--force-new-cluster",
+    ],
     message: /was written by member "infra1"/,
   },
   {

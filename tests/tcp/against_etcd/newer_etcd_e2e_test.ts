@@ -107,10 +107,10 @@ newerEtcdTest(
         const body = { success: [{ request_txn: { success: [put] } }] };
         return (await post("kv/txn", body, { Authorization: token })).message ?? "accepted";
       };
-      assert.deepEqual([await nested(ours), await nested(theirs)], [
-        "etcdserver: permission denied",
-        "accepted",
-      ]);
+      assert.deepEqual(
+        [await nested(ours), await nested(theirs)],
+        ["etcdserver: permission denied", "accepted"],
+      );
 
       await eventually("equal hashes", async () => {
         const rows = await ctl(endpoints.join(), "--user=root:root", "endpoint", "hashkv", "-w", "json");

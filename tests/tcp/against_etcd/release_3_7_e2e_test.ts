@@ -50,9 +50,12 @@ Deno.test("the chunks of RangeStream merge to the answer of Range, and only the 
         assert(bytesOf(merged).equals(bytesOf(await client.call(KV.method.range, request))));
       }
     });
-    const refused = [{ sortOrder: 2 }, { sortOrder: 1, sortTarget: 1 }, { minModRevision: 2n }, {
-      revision: 99n,
-    }] as const;
+    const refused = [
+      { sortOrder: 2 },
+      { sortOrder: 1, sortTarget: 1 },
+      { minModRevision: 2n },
+      { revision: 99n },
+    ] as const;
     const statuses = await Promise.all(
       [...refused, { key: utf8("") }].map((fields) => rangeStream(endpoint, { ...all, ...fields })),
     );

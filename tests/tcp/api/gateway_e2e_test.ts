@@ -65,11 +65,11 @@ Deno.test("the gateway answers valid and invalid requests as etcd's does, under 
     }
     // The text of a decoder's error may differ; that there is an error, and its form, may not.
     for (
-      const [path, body, status] of [["kv/put", '{"key":', 400], ["kv/put", '{"key":"%"}', 400], [
-        "watch",
-        "x",
-        500,
-      ]]
+      const [path, body, status] of [
+        ["kv/put", '{"key":', 400],
+        ["kv/put", '{"key":"%"}', 400],
+        ["watch", "x", 500],
+      ]
     ) {
       const answer = await post(endpoint!, `/v3/${path}`, String(body));
       assert.equal(answer.status, status, answer.body);

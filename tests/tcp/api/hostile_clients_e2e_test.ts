@@ -166,9 +166,12 @@ toolTest(
         fetch(`http://127.0.0.1:${ports[0]}/health`, { signal: AbortSignal.timeout(1_000) });
 
       const put = (value: string) =>
-        askMember(`http://127.0.0.1:${ports[0]}`, "/v3/kv/put", { key: "aw==", value }, {
-          timeoutMs: 30_000,
-        });
+        askMember(
+          `http://127.0.0.1:${ports[0]}`,
+          "/v3/kv/put",
+          { key: "aw==", value },
+          { timeoutMs: 30_000 },
+        );
       // Opens the connection that the later puts use.
       await put("");
 

@@ -185,10 +185,10 @@ async function checkObserver(bench: Bench): Promise<void> {
   const [secret] = /[0-9a-f]{32}/.exec(observer.output)!;
   const url = "http://127.0.0.1:2479";
 
-  assert.deepEqual([await statusOf(url + TRACE_PATH), await statusOf(`${url}/${secret}${TRACE_PATH}`)], [
-    403,
-    200,
-  ]);
+  assert.deepEqual(
+    [await statusOf(url + TRACE_PATH), await statusOf(`${url}/${secret}${TRACE_PATH}`)],
+    [403, 200],
+  );
   assert.equal(await statusOf(`${url}/${secret}${FAULT_PORT_PATH}`), 403);
   assert(!await takesFaults(url));
 }

@@ -20,10 +20,12 @@ export async function logIn(url: string, name: string, password: string): Promis
 
 /** The file of `etcdctl snapshot save`. */
 export async function backupOf(url: string, token?: string): Promise<Buffer> {
-  const parts = await streamFromMember<{ blob?: string }>(url, "/v3/maintenance/snapshot", {}, {
-    token,
-    timeoutMs: 60_000,
-  });
+  const parts = await streamFromMember<{ blob?: string }>(
+    url,
+    "/v3/maintenance/snapshot",
+    {},
+    { token, timeoutMs: 60_000 },
+  );
   assert(Array.isArray(parts), JSON.stringify(parts));
   return Buffer.concat(parts.map(({ blob = "" }) => Buffer.from(blob, "base64")));
 }

@@ -24,10 +24,11 @@ toolTest(
       await openssl("ec", "-in", key, "-outform", "DER", "-out", file("sec1.der"));
       await openssl("ec", "-in", key, "-out", file("sec1.pem"));
       for (
-        const [name, kind] of [["windows.cer", "certificate"], ["pkcs8.der", "key"], [
-          "sec1.der",
-          "key",
-        ]] as const
+        const [name, kind] of [
+          ["windows.cer", "certificate"],
+          ["pkcs8.der", "key"],
+          ["sec1.der", "key"],
+        ] as const
       ) {
         // The refusal's own command converts the file.
         let advice = "";

@@ -13,11 +13,14 @@ import { WatchService } from "#workers/deno/grpc_proxy/watch_service.ts";
 function runningWatch() {
   const sent: unknown[] = [], upstream: GrpcListener[] = [];
   const send = (bytes: Uint8Array) => sent.push(fromBinary(WatchRequestSchema, bytes).requestUnion.case);
-  const watch = new SharedWatch({ key: utf8("k"), rangeEnd: utf8(""), startRevision: 0n }, {
-    open: (listener) => (upstream.push(listener), { send, cancel() {} }) as never,
-    isImpatient: false,
-    onOver() {},
-  });
+  const watch = new SharedWatch(
+    { key: utf8("k"), rangeEnd: utf8(""), startRevision: 0n },
+    {
+      open: (listener) => (upstream.push(listener), { send, cancel() {} }) as never,
+      isImpatient: false,
+      onOver() {},
+    },
+  );
   const first = client();
   watch.join(first);
   const created = create(WatchResponseSchema, { created: true, header: { revision: 2n } });

@@ -37,11 +37,10 @@ Deno.test("a skipped entry counts only in the stored log of a data directory wit
     return etcdPeers.hasAny;
   };
 
-  assert.deepEqual([hasEtcdAfter(null, 10), hasEtcdAfter(null, 11), hasEtcdAfter(new Map(), 10)], [
-    true,
-    false,
-    false,
-  ]);
+  assert.deepEqual(
+    [hasEtcdAfter(null, 10), hasEtcdAfter(null, 11), hasEtcdAfter(new Map(), 10)],
+    [true, false, false],
+  );
 });
 
 Deno.test("the file of etcd peers is read as it was written, and refused if it is damaged or newer", () => {

@@ -113,10 +113,10 @@ Deno.test("etcd 3.5 gets an earlier release's entry corrected while it is not co
 
   assertCorrected(leader.append(OF_OLD_RELEASE)!.entries[0].data);
   leader.apply();
-  assert.deepEqual([leader.append(OF_OLD_RELEASE)?.kind, leader.append(OF_ETCD_35)?.kind], [
-    "snapshot",
-    "append",
-  ]);
+  assert.deepEqual(
+    [leader.append(OF_OLD_RELEASE)?.kind, leader.append(OF_ETCD_35)?.kind],
+    ["snapshot", "append"],
+  );
 });
 
 Deno.test("an entry that only etcd 3.4 can commit does not stop the cluster, and gives it no usable password", () => {

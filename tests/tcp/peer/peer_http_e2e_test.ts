@@ -290,17 +290,20 @@ class Peer {
 
   async listen(port: number): Promise<this> {
     assert.equal(await this.host.listen([addressOf(port)]), null);
-    this.host.start({ id: this.address.id, clusterId: CLUSTER, peerUrls: this.address.peerUrls }, {
-      onFrame: (frame) => this.frames.push(frame.slice()),
-      onSnapshot: (received) => void this.snapshots.push(received),
-      onUnreachable: (peer) => this.unreachable.push(peer),
-      onSnapshotSent: (_peer, ok) => this.snapshotsSent.push(ok),
-      listMembers: (onList) => onList(MEMBERS),
-      isRemoved: (id) => this.removed.has(id),
-      onRemoved: () => {},
-      info: () => {},
-      warn: (line) => this.warnings.push(line),
-    });
+    this.host.start(
+      { id: this.address.id, clusterId: CLUSTER, peerUrls: this.address.peerUrls },
+      {
+        onFrame: (frame) => this.frames.push(frame.slice()),
+        onSnapshot: (received) => void this.snapshots.push(received),
+        onUnreachable: (peer) => this.unreachable.push(peer),
+        onSnapshotSent: (_peer, ok) => this.snapshotsSent.push(ok),
+        listMembers: (onList) => onList(MEMBERS),
+        isRemoved: (id) => this.removed.has(id),
+        onRemoved: () => {},
+        info: () => {},
+        warn: (line) => this.warnings.push(line),
+      },
+    );
     return this;
   }
 

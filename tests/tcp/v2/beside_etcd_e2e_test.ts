@@ -76,9 +76,12 @@ Deno.test("a cluster of Flotilla takes v2 keys and passwords while a member has 
     await Promise.all([start(0), start(1)]);
 
     const response = await fetch(`${url}/v2/keys/lock?value=me`, { method: "PUT" });
-    const added = await callMember(url, "/v3/auth/user/add", { name: "ann", password: "never-logged" }, {
-      timeoutMs: 60_000,
-    });
+    const added = await callMember(
+      url,
+      "/v3/auth/user/add",
+      { name: "ann", password: "never-logged" },
+      { timeoutMs: 60_000 },
+    );
 
     assert.deepEqual([response.status, added.error], [201, undefined], await response.text());
     const wal = `${bench.root}/m0/member/wal`;

@@ -192,10 +192,12 @@ Deno.test("with authentication on, only root may use the v2 keys", async () => {
     const { token: ann } = await auth("authenticate", { name: "ann", password: "pw" });
     const { token: root } = await auth("authenticate", { name: "root", password: "pw" });
 
-    const steps: Step[] = [["PUT", "/a", { value: "2" }], ["DELETE", "/a"], ["GET", "/a"], [
-      "GET",
-      "/a?wait=true",
-    ]];
+    const steps: Step[] = [
+      ["PUT", "/a", { value: "2" }],
+      ["DELETE", "/a"],
+      ["GET", "/a"],
+      ["GET", "/a?wait=true"],
+    ];
     for (const step of steps) {
       assert.match(await ask(port, step), /^401 .*"errorCode":110.*root's token.*user name is empty/);
       assert.match(await ask(port, step, ann), /^401 .*permission denied/);

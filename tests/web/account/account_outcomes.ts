@@ -95,10 +95,11 @@ export const OUTCOMES: { readonly [One in Outcome as One["kind"]]: readonly Omit
     {
       ...ELECTION,
       isPreVote: true,
-      tally: tally("ownVote", { kind: "newerLog", last: { index: 10, term: 2 } }, {
-        kind: "hasLeader",
-        other: B,
-      }),
+      tally: tally(
+        "ownVote",
+        { kind: "newerLog", last: { index: 10, term: 2 } },
+        { kind: "hasLeader", other: B },
+      ),
       result: { kind: "lost" },
     },
     { ...ELECTION, cause: { kind: "operator" }, result: { kind: "interrupted" } },
@@ -131,12 +132,10 @@ export const OUTCOMES: { readonly [One in Outcome as One["kind"]]: readonly Omit
     { ...STORM, cause: { kind: "late", isReply: false, waitedMs: 216, tookMs: 600, isMixed: true } },
     { ...STORM, cause: null },
   ],
-  leads: [{ member: A, term: 3, parts: [], leaderless: null }, {
-    member: A,
-    term: 3,
-    parts: [],
-    leaderless: { kind: "observed", ms: 1_262 },
-  }],
+  leads: [
+    { member: A, term: 3, parts: [], leaderless: null },
+    { member: A, term: 3, parts: [], leaderless: { kind: "observed", ms: 1_262 } },
+  ],
   stepDown: [
     { member: A, term: 2, why: { kind: "higherTerm", term: 3, from: B } },
     { member: A, term: 2, why: { kind: "noQuorum", withinMs: 180, tally: ALONE } },
@@ -160,12 +159,10 @@ export const OUTCOMES: { readonly [One in Outcome as One["kind"]]: readonly Omit
     isSafe,
     conflict: { leader: B, oldTerm: 2, newTerm: 3 },
   })),
-  catchUp: [{ ...CATCH_UP, first: 9, absence: "down" }, {
-    ...CATCH_UP,
-    first: null,
-    absence: "new",
-    leaderFirst: 11,
-  }],
+  catchUp: [
+    { ...CATCH_UP, first: 9, absence: "down" },
+    { ...CATCH_UP, first: null, absence: "new", leaderFirst: 11 },
+  ],
   membership: [false, true].map((isJoint) => ({ before: [A], after: [A, B], isJoint })),
   waiting: PROGRESS.map((progress) => ({ progress })),
   committed: [

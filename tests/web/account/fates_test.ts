@@ -18,9 +18,10 @@ import { IS_LONG_FORM } from "../../support/long_form.ts";
 /** A run with its account, and an oracle that reads the members' logs after every millisecond. */
 function watchedRun(plan) {
   const events = [];
-  const run = new SimRun({
-    plan: { profile: "teaching", rules: "etcd", seed: 1, behaviour: BEHAVIOUR, ...plan },
-  }, { onEvent: (one) => events.push(one) });
+  const run = new SimRun(
+    { plan: { profile: "teaching", rules: "etcd", seed: 1, behaviour: BEHAVIOUR, ...plan } },
+    { onEvent: (one) => events.push(one) },
+  );
   const { sim } = run;
   const members = () => sim.ids.flatMap((id) => sim.member(id).member ?? []);
   /** When each write was first below a member's commit index. */

@@ -38,10 +38,12 @@ browserTest(
   },
 );
 
-const NAVIGATIONS = [[null, "run?n=7"], ["setup", "learn/forced-recovery/even"], [null, "learn"], [
-  "setup",
-  "lab",
-]];
+const NAVIGATIONS = [
+  [null, "run?n=7"],
+  ["setup", "learn/forced-recovery/even"],
+  [null, "learn"],
+  ["setup", "lab"],
+];
 
 for (const [turn, width] of [1280, 390].entries()) {
   // The short form takes one navigation at each width.

@@ -101,10 +101,10 @@ Deno.test("the recorder keeps each message once, in order of time, and marks los
   recorder.take({ ...frame, flights: [first, flight({ messageId: "2", sentAtMs: 10 })] } as never, 40);
   recorder.addFlights([], ["1"]);
 
-  assert.deepEqual(recorder.flights.map(({ messageId, dropped }) => [messageId, dropped]), [["2", false], [
-    "1",
-    true,
-  ]]);
+  assert.deepEqual(recorder.flights.map(({ messageId, dropped }) => [messageId, dropped]), [
+    ["2", false],
+    ["1", true],
+  ]);
 });
 
 Deno.test("meters count by the second, have gaps where there was no leader, and measure a commit from log to quorum", () => {

@@ -69,11 +69,13 @@ Deno.test("an election counts for a whole minute, however many events follow it"
 });
 
 Deno.test("each term that begins is one election, as in Timing's quiet minute, whether or not it is won", () => {
-  const roles = [["a", "preCandidate", 1], ["a", "candidate", 2], ["b", "candidate", 2], [
-    "b",
-    "candidate",
-    3,
-  ], ["b", "leader", 3]];
+  const roles = [
+    ["a", "preCandidate", 1],
+    ["a", "candidate", 2],
+    ["b", "candidate", 2],
+    ["b", "candidate", 3],
+    ["b", "leader", 3],
+  ];
   const events = roles.map(([member, role, term], at) => ({
     atMs: at,
     member,

@@ -146,12 +146,10 @@ Deno.test("two candidates are a split vote only if neither can win", () => {
     return now.kind === "splitVote" ? `split, ${now.absent.length} could decide` : now.kind;
   };
 
-  assert.deepEqual([situationWith(3), situationWith(3, true), situationWith(5), situationWith(5, false, 4)], [
-    "split, 1 could decide",
-    "split, 1 could decide",
-    "campaign",
-    "split, 0 could decide",
-  ]);
+  assert.deepEqual(
+    [situationWith(3), situationWith(3, true), situationWith(5), situationWith(5, false, 4)],
+    ["split, 1 could decide", "split, 1 could decide", "campaign", "split, 0 could decide"],
+  );
 });
 
 Deno.test("a vote is not split when the deciding voter crashes with its reply on the way", () => {

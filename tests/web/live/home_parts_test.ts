@@ -36,14 +36,11 @@ Deno.test("chunks are joined to files, each cut where the next one starts", () =
   );
 
   assert.ok(assembled.kind === "files");
-  assert.deepEqual(assembled.files.map(({ file, bytes }) => [file, ...bytes]), [["a", 1, 2], ["b"], [
-    "c",
-    5,
-    6,
-    7,
-    8,
-    9,
-  ]]);
+  assert.deepEqual(assembled.files.map(({ file, bytes }) => [file, ...bytes]), [
+    ["a", 1, 2],
+    ["b"],
+    ["c", 5, 6, 7, 8, 9],
+  ]);
 });
 
 Deno.test("chunks that no member wrote are reported, whatever they contain", () => {
@@ -103,10 +100,12 @@ Deno.test("events of batches that overtook each other are sorted by time", () =>
   const happenings = new EventLog();
   for (const atMs of [10, 30, 20, 30]) happenings.addEvent(atMs, null, { kind: "committed", index: atMs });
 
-  assert.deepEqual(happenings.events.map(({ atMs, number }) => [atMs, number]), [[10, 1], [20, 3], [30, 2], [
-    30,
-    4,
-  ]]);
+  assert.deepEqual(happenings.events.map(({ atMs, number }) => [atMs, number]), [
+    [10, 1],
+    [20, 3],
+    [30, 2],
+    [30, 4],
+  ]);
   for (let i = 0; i < 2 * EVENT_COUNT_MAX; i++) {
     happenings.addEvent(100 + i, null, { kind: "committed", index: i });
   }

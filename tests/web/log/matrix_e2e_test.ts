@@ -41,11 +41,12 @@ browserTest(
     await makeConflict(page, url);
 
     for (
-      const [width, height, entryCountMin] of [[390, 844, 5], [1920, 1080, 12], [1280, 720, 9], [
-        1366,
-        768,
-        10,
-      ]]
+      const [width, height, entryCountMin] of [
+        [390, 844, 5],
+        [1920, 1080, 12],
+        [1280, 720, 9],
+        [1366, 768, 10],
+      ]
     ) {
       await page.setViewportSize({ width, height });
       await page.waitForFunction((count) => {

@@ -55,9 +55,10 @@ export async function runMonkey(
   const prng = new Prng(seed);
   const visit = { ...randomVisit(seed, prng), ...chosen };
   const { screen, locale, hasTouch, isLive } = visit;
-  await using context = await newVisitor({ viewport: screen, locale, hasTouch, acceptDownloads: false }, {
-    frameMs: 0,
-  });
+  await using context = await newVisitor(
+    { viewport: screen, locale, hasTouch, acceptDownloads: false },
+    { frameMs: 0 },
+  );
   // Whatever the monkey types, nothing but the site is contacted.
   await context.route(({ href }) => !href.startsWith(url), (route) => route.abort("blockedbyclient"));
   await context.routeWebSocket(/./, (socket) => socket.close());

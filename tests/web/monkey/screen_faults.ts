@@ -36,10 +36,12 @@ export function coveredControls(): string[] {
     if (control instanceof SVGElement && control.closest(".knife, .reported")) return [];
 
     const [x, y] = [box.left + box.width / 2, box.top + box.height / 2];
-    const edges = [[box.left + INSET, y], [box.right - INSET, y], [x, box.top + INSET], [
-      x,
-      box.bottom - INSET,
-    ]];
+    const edges = [
+      [box.left + INSET, y],
+      [box.right - INSET, y],
+      [x, box.top + INSET],
+      [x, box.bottom - INSET],
+    ];
     const covers = [[x, y], ...control instanceof SVGElement ? [] : edges].flatMap(([x, y]) => {
       const hit = document.elementFromPoint(x, y);
       if (hit === null || (control.closest("label") ?? control).contains(hit)) return [];

@@ -97,10 +97,11 @@ Deno.test("a typo finds what the right word does, even if it swaps letters or ch
     resultsFor(query, { language: "en", entries: [], texts }).map(({ id }) => id);
 
   for (
-    const [typo, word] of [["qourum", "quorum"], ["snapshto", "snapshot"], [
-      "leader elction",
-      "leader election",
-    ]]
+    const [typo, word] of [
+      ["qourum", "quorum"],
+      ["snapshto", "snapshot"],
+      ["leader elction", "leader election"],
+    ]
   ) {
     assert.notDeepEqual(listed(word!), []);
     assert.deepEqual(listed(typo!), listed(word!));
@@ -223,10 +224,10 @@ Deno.test("a flag finds its meaning first, however it is written", () => {
     ]
   ) {
     const { note, address } = first(query, "en");
-    assert.deepEqual([note, address], [
-      "URLs to listen on for other members; comma-separated.",
-      "#/learn/static-start/flags",
-    ]);
+    assert.deepEqual(
+      [note, address],
+      ["URLs to listen on for other members; comma-separated.", "#/learn/static-start/flags"],
+    );
   }
   const served = FLAGS.filter(({ support }) => support.kind === "served").map(({ name }) => `--${name}`);
   assert.deepEqual(Object.keys(FLAG_MEANINGS_ZH), served);

@@ -11,20 +11,23 @@ export function earlierCalls(run: SimRun): readonly ClientCall[] | null {
   if (plan.learner !== undefined || run.eventNumber - eventsBefore > EVENT_COUNT_MAX) return null;
   const calls: ClientCall[] = [];
   const open = new Set<number>();
-  const again: SimRun = new SimRun({ plan, from, eventsBefore, actions }, {
-    onEvent: ({ event, atMs }) => {
-      if (event.kind !== "action" || event.action.kind !== "request") return;
-      const { member, request } = event.action;
-      const requestId = again.nextRequestId - 1;
-      open.add(requestId);
-      calls.push({ kind: "asked", requestId, member, request, atMs });
+  const again: SimRun = new SimRun(
+    { plan, from, eventsBefore, actions },
+    {
+      onEvent: ({ event, atMs }) => {
+        if (event.kind !== "action" || event.action.kind !== "request") return;
+        const { member, request } = event.action;
+        const requestId = again.nextRequestId - 1;
+        open.add(requestId);
+        calls.push({ kind: "asked", requestId, member, request, atMs });
+      },
+      onResponse: (requestId, response) => {
+        if (open.delete(requestId)) {
+          calls.push({ kind: "answered", requestId, response, atMs: again.sim.nowMs });
+        }
+      },
     },
-    onResponse: (requestId, response) => {
-      if (open.delete(requestId)) {
-        calls.push({ kind: "answered", requestId, response, atMs: again.sim.nowMs });
-      }
-    },
-  });
+  );
   again.advanceTo(nowMs);
   return calls;
 }

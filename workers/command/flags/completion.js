@@ -50,10 +50,10 @@ _flotilla() {
   if (( CURRENT == 2 )) && [[ "$words[2]" != -* ]]; then
     local -a subcommands=(
 ${
-        SUBCOMMANDS.map(([name, { about }]) =>
-          `      '${name}:${about.replaceAll("'", "'\\''").replaceAll(":", "\\:")}'`
-        ).join("\n")
-      }
+  SUBCOMMANDS.map(([name, { about }]) =>
+    `      '${name}:${about.replaceAll("'", "'\\''").replaceAll(":", "\\:")}'`
+  ).join("\n")
+}
     )
     _describe subcommand subcommands
   elif [[ "$words[CURRENT]" == -* ]]; then
@@ -73,10 +73,10 @@ function __flotilla_flags
   flotilla $subcommand --help 2>/dev/null | string match -ra -- '--[a-z][a-z0-9-]*' | sort -u
 end
 ${
-        SUBCOMMANDS.map(([name, { about }]) =>
-          `complete -c flotilla -n __fish_use_subcommand -a ${name} -d '${about.replaceAll("'", "\\'")}'`
-        ).join("\n")
-      }
+  SUBCOMMANDS.map(([name, { about }]) =>
+    `complete -c flotilla -n __fish_use_subcommand -a ${name} -d '${about.replaceAll("'", "\\'")}'`
+  ).join("\n")
+}
 complete -c flotilla -n 'string match -q -- "-*" (commandline -ct)' -a '(__flotilla_flags)'`;
     default:
       return null;

@@ -23,13 +23,16 @@ export class BlockingCalls {
       if (this.#open.delete(leave)) sink.end(CLOSING);
     };
     this.#open.add(leave);
-    const call = method.open({ ...context, member }, {
-      send: (response) => sink.send(response),
-      end: (error) => {
-        this.#open.delete(leave);
-        sink.end(error);
+    const call = method.open(
+      { ...context, member },
+      {
+        send: (response) => sink.send(response),
+        end: (error) => {
+          this.#open.delete(leave);
+          sink.end(error);
+        },
       },
-    });
+    );
     return {
       ...call,
       cancel: () => {

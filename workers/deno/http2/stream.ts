@@ -121,12 +121,14 @@ export abstract class Http2Stream {
     const { trailers } = this.#ending;
     this.#ending = null;
     if (trailers !== null) this.#connection.writeHeaders(FLAG.endStream, this.id, trailers);
-    else {this.#connection.write({
+    else {
+      this.#connection.write({
         type: TYPE.data,
         flags: FLAG.endStream,
         streamId: this.id,
         payload: EMPTY_BYTES,
-      });}
+      });
+    }
     this.onAllSent();
   }
 

@@ -87,10 +87,10 @@ function renew({ form, machines }: Deployment): string {
 # Every run deploys to every machine, so a machine that was down catches up on the next run.
 status=0
 ${
-    machines.map(({ name }) => `./send.sh ${name} machines/${name}${form.certificateDir} || status=1`).join(
-      "\n",
-    )
-  }
+  machines.map(({ name }) => `./send.sh ${name} machines/${name}${form.certificateDir} || status=1`).join(
+    "\n",
+  )
+}
 exit $status
 `;
 }

@@ -133,15 +133,15 @@ bump="--bump-revision $amount --mark-compacted"
 ${olderPatches}
 trap 'rm -rf "$ETCD_DATA_DIR/member.restoring"' EXIT
 ${
-    replaceDataCommand(context, '"$file" ${skip:+"$skip"}', "$bump").replace(
-      "\n",
-      "\n# shellcheck disable=SC2086\n",
-    )
-  }
+  replaceDataCommand(context, '"$file" ${skip:+"$skip"}', "$bump").replace(
+    "\n",
+    "\n# shellcheck disable=SC2086\n",
+  )
+}
 
 ${OLD_DATA_NOTE}
 echo "Restored ${checksumOf('"$file"')} as $TOKEN, with ${
-    context.MEMBERS.slice(1, -1)
-  }. Every machine must print this same line."
+  context.MEMBERS.slice(1, -1)
+}. Every machine must print this same line."
 `;
 }

@@ -34,9 +34,10 @@ export function* commitWatched([disks]: readonly string[]): ConditionMonitor {
     if (isCommitted && operation && isOk(operation) && isWrite(operation.request)) return;
     for (let index = leader.commit + 1; index <= leader.lastIndex; index++) {
       const term = leader.termAt(index);
-      const count = cluster.members.filter((member) =>
-        member.state === "running" && member.durableIndex >= index && member.termAt(index) === term
-      ).length;
+      const count =
+        cluster.members.filter((member) =>
+          member.state === "running" && member.durableIndex >= index && member.termAt(index) === term
+        ).length;
       const key = `${cluster.number}/${index}/${term}`;
       if (count === wanted && !uncommittedSince.has(key)) {
         uncommittedSince.set(key, atMs);

@@ -120,11 +120,10 @@ export const CLAIMS: Readonly<Record<string, Claim>> = {
   "membership/replace": {
     en: "With one of three killed, member add is refused. After that member is removed, it is accepted.",
     zh: "三个成员中有一个被杀掉时，member add 被拒绝；移除它之后就能添加。",
-    observations: [["member add n4", "fails: unhealthy cluster", "members: n1, n2, n3, n4"], [
-      "member add n4",
-      "members: n1, n2, n4",
-      "fails: unhealthy cluster",
-    ]],
+    observations: [
+      ["member add n4", "fails: unhealthy cluster", "members: n1, n2, n3, n4"],
+      ["member add n4", "members: n1, n2, n4", "fails: unhealthy cluster"],
+    ],
   },
   "membership/silent": {
     en: "With one of three cut off, member add is accepted, and the next write fails.",
@@ -201,20 +200,26 @@ export const CLAIMS: Readonly<Record<string, Claim>> = {
   "exactly-once/saved": {
     en: "The retry returns the saved result, and the key stays at version 1.",
     zh: "重试返回保存的结果，键的版本仍是 1。",
-    observations: [[
-      "txn version(ann/1)=0 then put coffee ann; put ann/1 ticket-7 else get ann/1",
-      "else ann/1=ticket-7",
-      "then ok; ok",
-    ], ["get coffee", "version 1", "version 2"]],
+    observations: [
+      [
+        "txn version(ann/1)=0 then put coffee ann; put ann/1 ticket-7 else get ann/1",
+        "else ann/1=ticket-7",
+        "then ok; ok",
+      ],
+      ["get coffee", "version 1", "version 2"],
+    ],
   },
   "exactly-once/snapshot": {
     en: "A member that caught up from a snapshot returns the saved result.",
     zh: "通过快照追上的成员返回了保存的结果。",
-    observations: [["restart n3", "catches up from a snapshot", "gets no snapshot"], [
-      "txn version(ann/1)=0 then put coffee ann; put ann/1 ticket-7 else get ann/1 at=n3",
-      "else ann/1=ticket-7",
-      "then ok; ok",
-    ]],
+    observations: [
+      ["restart n3", "catches up from a snapshot", "gets no snapshot"],
+      [
+        "txn version(ann/1)=0 then put coffee ann; put ann/1 ticket-7 else get ann/1 at=n3",
+        "else ann/1=ticket-7",
+        "then ok; ok",
+      ],
+    ],
   },
   "two-sites/larger": {
     en: "With 3+2, writes succeed without the smaller site, and fail without the larger.",

@@ -22,10 +22,10 @@ const BYTE_UNITS: Units = [
   ...[..."kmgt"].flatMap((
     letter,
     i,
-  ): Units => [[new RegExp(`^${letter}b?$`), 1e3 ** (i + 1)], [
-    new RegExp(`^${letter}ib?$`),
-    KIB ** (i + 1),
-  ]]),
+  ): Units => [
+    [new RegExp(`^${letter}b?$`), 1e3 ** (i + 1)],
+    [new RegExp(`^${letter}ib?$`), KIB ** (i + 1)],
+  ]),
 ];
 const MS_UNITS: Units = [
   [/^([uμ]s|usec|微秒)$/, 1e-3],

@@ -207,11 +207,10 @@ Deno.test("build failures and timeouts score zero, with the reason", async () =>
     // The old program is not among the files.
     assert.match(unbuilt[0].output, /^Build failed.*failed:\n {2}│ raft.go\n {2}│ raft.go:1: wrong$/s);
     assert.match(slow[0].output, /^Timed out/);
-    assert.deepEqual([missing.code, missing.out, missing.err], [
-      2,
-      "",
-      "no-such-compiler is not installed on this machine\n",
-    ]);
+    assert.deepEqual(
+      [missing.code, missing.out, missing.err],
+      [2, "", "no-such-compiler is not installed on this machine\n"],
+    );
   } finally {
     await Deno.remove(folder, { recursive: true });
   }

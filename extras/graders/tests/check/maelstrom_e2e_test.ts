@@ -38,12 +38,11 @@ const written = { type: "write_ok" };
 
 Deno.test("concurrent writes can take effect in any order, even if one rewrites the current value", () => {
   const read = (value: number): Step => [7, 8, { type: "read" }, { type: "read_ok", value }];
-  const before: readonly Step[] = [[0, 1, write(1), written], [2, 5, write(1), written], [
-    3,
-    6,
-    write(0),
-    written,
-  ]];
+  const before: readonly Step[] = [
+    [0, 1, write(1), written],
+    [2, 5, write(1), written],
+    [3, 6, write(0), written],
+  ];
 
   assert.equal(verdictOn([...before, read(1)]), "linearizable");
   assert.equal(verdictOn([...before, read(0)]), "linearizable");

@@ -66,10 +66,11 @@ const CASES: readonly (readonly [string, object[], object[]])[] = [
   ["misstated", [LEADER, append(2, 3)], [LEADER, append(2, 2)]],
   ["notLeader", [append(2, 2)], [LEADER, state("S0", "follower", 4, [1, 2, 3]), append(2, 2)]],
   ["leaderCommit", [LEADER, append(2, 2, 0, 3)], [LEADER, append(2, 2, 0, 1)]],
-  ["wrongEntries", [LEADER, append(2, 2, 1, 2, { firstEntry: [2, -1, "c2"] })], [
-    LEADER,
-    append(2, 2, 1, 2, { firstEntry: [3, -1, "c3"] }),
-  ]],
+  [
+    "wrongEntries",
+    [LEADER, append(2, 2, 1, 2, { firstEntry: [2, -1, "c2"] })],
+    [LEADER, append(2, 2, 1, 2, { firstEntry: [3, -1, "c3"] })],
+  ],
   ["snapshotMislabelled", [LEADER, snapshot(3)], [LEADER, snapshot(2)]],
   ["keptTerm", handled(vote(), true, fresh()), handled(vote(), false, fresh())],
   ["voteNotRecorded", handled(vote(), true, fresh(), voted(-1)), handled(vote(), true, fresh(), voted(0))],
@@ -84,53 +85,61 @@ const CASES: readonly (readonly [string, object[], object[]])[] = [
     handled(vote(), false, fresh(), voted(-1)),
   ],
   ["staleRequest", handled(vote(), true, follower([], {}, 4)), handled(vote(), false, follower([], {}, 4))],
-  ["rejectsOwnTerm", [LEADER, ...thrice(() => handled(append(2, 2), false, follower([1, 2])))], [
-    LEADER,
-    ...thrice(() => handled(append(2, 2), false, follower([1, 1]))),
-  ]],
-  ["commitsRejected", [
-    LEADER,
-    ...handled(append(2, 2), false, follower([1, 1]), follower([1, 1], { commit: 2 })),
-  ], [LEADER, ...handled(append(3, 3), false, follower([1, 2]), follower([1, 2], { commit: 2 }))]],
-  ["prevMismatch", [LEADER, ...handled(append(2, 2, 1), true, follower([1, 1]), follower([1, 1, 3]))], [
-    LEADER,
-    ...handled(append(2, 2, 1), true, follower([1, 2]), follower([1, 2, 3])),
-  ]],
-  ["keptTail", [LEADER, ...handled(append(1, 1, 1), true, follower([1, 1, 1]), follower([1, 2, 1]))], [
-    LEADER,
-    ...handled(append(1, 1, 1), true, follower([1, 2, 2])),
-  ]],
-  ["truncates", [LEADER, ...handled(append(2, 2), true, follower([1, 2, 3]), follower([1, 2]))], [
-    LEADER,
-    ...handled(append(2, 2), true, follower([1, 2, 2]), follower([1, 2])),
-  ]],
+  [
+    "rejectsOwnTerm",
+    [LEADER, ...thrice(() => handled(append(2, 2), false, follower([1, 2])))],
+    [LEADER, ...thrice(() => handled(append(2, 2), false, follower([1, 1])))],
+  ],
+  [
+    "commitsRejected",
+    [LEADER, ...handled(append(2, 2), false, follower([1, 1]), follower([1, 1], { commit: 2 }))],
+    [LEADER, ...handled(append(3, 3), false, follower([1, 2]), follower([1, 2], { commit: 2 }))],
+  ],
+  [
+    "prevMismatch",
+    [LEADER, ...handled(append(2, 2, 1), true, follower([1, 1]), follower([1, 1, 3]))],
+    [LEADER, ...handled(append(2, 2, 1), true, follower([1, 2]), follower([1, 2, 3]))],
+  ],
+  [
+    "keptTail",
+    [LEADER, ...handled(append(1, 1, 1), true, follower([1, 1, 1]), follower([1, 2, 1]))],
+    [LEADER, ...handled(append(1, 1, 1), true, follower([1, 2, 2]))],
+  ],
+  [
+    "truncates",
+    [LEADER, ...handled(append(2, 2), true, follower([1, 2, 3]), follower([1, 2]))],
+    [LEADER, ...handled(append(2, 2), true, follower([1, 2, 2]), follower([1, 2]))],
+  ],
   ["commitsAlone", [LEADER, follower([1, 2, 3], { commit: 3 })], [LEADER, follower([1, 2], { commit: 2 })]],
   ["entryTerm", [LEADER, started(0)], [LEADER, started(3)]],
   ["snapshotTerm", [LEADER, trimmed({ snapshotTerm: 3 })], [LEADER, trimmed({ snapshotTerm: 0 })]],
-  ["snapshotTerm", [LEADER, trimmed({ snapshotTerm: 0 }), append(2, 0)], [
-    LEADER,
-    trimmed({ snapshotTerm: 0 }),
-    append(2, 2),
-  ]],
-  ["snapshotNotKept", [LEADER, trimmed({ lastSave: { snapshotIndex: 0, heldIndex: 0 } })], [
-    LEADER,
-    trimmed({ lastSave: { snapshotIndex: 2 } }),
-  ]],
-  ["savesOtherSnapshot", [LEADER, trimmed({ lastSave: { snapshotIndex: 0, heldIndex: 2 } })], [
-    LEADER,
-    trimmed({ lastSave: {} }),
-  ]],
-  ["snapshotNotRead", [{ ...CANDIDATE, state: { ...CANDIDATE.state, hasSnapshot: true } }, {
-    ...CANDIDATE,
-    lastSave: EMPTY,
-  }], [{ ...CANDIDATE, lastSave: EMPTY }]],
+  [
+    "snapshotTerm",
+    [LEADER, trimmed({ snapshotTerm: 0 }), append(2, 0)],
+    [LEADER, trimmed({ snapshotTerm: 0 }), append(2, 2)],
+  ],
+  [
+    "snapshotNotKept",
+    [LEADER, trimmed({ lastSave: { snapshotIndex: 0, heldIndex: 0 } })],
+    [LEADER, trimmed({ lastSave: { snapshotIndex: 2 } })],
+  ],
+  [
+    "savesOtherSnapshot",
+    [LEADER, trimmed({ lastSave: { snapshotIndex: 0, heldIndex: 2 } })],
+    [LEADER, trimmed({ lastSave: {} })],
+  ],
+  [
+    "snapshotNotRead",
+    [{ ...CANDIDATE, state: { ...CANDIDATE.state, hasSnapshot: true } }, { ...CANDIDATE, lastSave: EMPTY }],
+    [{ ...CANDIDATE, lastSave: EMPTY }],
+  ],
   ["appliesOther", [LEADER, applied(1, "c2")], [LEADER, applied(1)]],
   ["appliesUncommitted", [LEADER, applied(3), LEADER], [LEADER, applied(3), { ...LEADER, rawCommit: 3 }]],
-  ["skipsEntry", [{ ...LEADER, rawCommit: 4 }, { ...started(3), rawCommit: 5 }, applied(3), applied(5)], [
-    { ...LEADER, rawCommit: 3 },
-    applied(1),
-    applied(3),
-  ]],
+  [
+    "skipsEntry",
+    [{ ...LEADER, rawCommit: 4 }, { ...started(3), rawCommit: 5 }, applied(3), applied(5)],
+    [{ ...LEADER, rawCommit: 3 }, applied(1), applied(3)],
+  ],
 ];
 
 function kindOf(steps: readonly object[]): string | undefined {

@@ -38,9 +38,10 @@ Deno.test("servers that print after the next test's title contradict nothing in 
     assert.deepEqual(analyze("Test (2C): first ...", last!, ...NEXT_TEST, ...next).rules, [[], []], name);
   }
   const own = [saved(2, 1, 2), saved(2, 2, 2), saved(2, 1, 2)];
-  assert.deepEqual(analyze("Test (2C): first ...", saved(2, 2, 0), ...NEXT_TEST, ...own).rules, [[], [
-    "termsGrow",
-  ]]);
+  assert.deepEqual(analyze("Test (2C): first ...", saved(2, 2, 0), ...NEXT_TEST, ...own).rules, [
+    [],
+    ["termsGrow"],
+  ]);
 });
 
 Deno.test("without titles, a test begins where the servers start together and the terms begin again", () => {

@@ -87,49 +87,70 @@ Deno.test("ignores line endings, a byte order mark, colours and date prefixes", 
 Deno.test("reports each violated rule with its two contradicting lines", () => {
   const cases: Readonly<Record<string, readonly [lines: readonly [number, number], log: readonly string[]]>> =
     {
-      oneLeaderPerTerm: [[1, 2], [
-        "000100 LEAD S0 Achieved Majority for T3 (2), converting to Leader",
-        "000200 LEAD S2 Achieved Majority for T3 (2), converting to Leader",
-      ]],
-      oneVotePerTerm: [[1, 3], [
-        "000100 VOTE S1 Granting Vote to S0 at T2",
-        "000110 VOTE S0 <- S1 Got vote",
-        "000120 VOTE S1 Granting Vote to S2 at T2",
-      ]],
-      termsGrow: [[1, 2], [
-        "000100 PERS S1 Saved State T:4 VF:-1",
-        "000120 PERS S1 Saved State T:2 VF:2",
-      ]],
+      oneLeaderPerTerm: [
+        [1, 2],
+        [
+          "000100 LEAD S0 Achieved Majority for T3 (2), converting to Leader",
+          "000200 LEAD S2 Achieved Majority for T3 (2), converting to Leader",
+        ],
+      ],
+      oneVotePerTerm: [
+        [1, 3],
+        [
+          "000100 VOTE S1 Granting Vote to S0 at T2",
+          "000110 VOTE S0 <- S1 Got vote",
+          "000120 VOTE S1 Granting Vote to S2 at T2",
+        ],
+      ],
+      termsGrow: [[1, 2], ["000100 PERS S1 Saved State T:4 VF:-1", "000120 PERS S1 Saved State T:2 VF:2"]],
       commitGrows: [[2, 3], [0, 5, 3].map((commitIndex) => state(1, { commitIndex }))],
-      appliedAgrees: [[1, 2], [
-        "000100 CMIT S1 applied command: 101, index: 4",
-        "000120 CMIT S2 applied command: 102, index: 4",
-      ]],
-      committedStays: [[1, 3], [
-        state(0, { term: 2, commitIndex: 2, log: log(1, 2) }),
-        state(1, { term: 2, commitIndex: 1, log: log(1, 1) }),
-        state(1, { term: 2, commitIndex: 2, log: log(1, 1) }),
-      ]],
-      newestLogLeads: [[1, 2], [
-        state(0, { role: "candidate", term: 3, votedFor: 0, commitIndex: 0, log: log(1) }),
-        state(1, { role: "follower", term: 3, votedFor: 0, commitIndex: 0, log: log(1, 1) }),
-      ]],
-      leaderCompleteness: [[1, 2], [
-        state(0, { term: 2, commitIndex: 2, log: log(1, 2) }),
-        state(1, { role: "leader", term: 3, commitIndex: 1, log: log(1) }),
-      ]],
-      leaderAppendsOnly: [[1, 2], [
-        state(0, { role: "leader", term: 2, commitIndex: 0, log: log(1, 1) }),
-        state(0, { role: "leader", term: 2, commitIndex: 0, log: log(1, 2) }),
-      ]],
-      ownTermCommits: [[1, 2], [
-        state(0, { role: "leader", term: 4, commitIndex: 1, log: log(1, 2) }),
-        state(0, { role: "leader", term: 4, commitIndex: 2, log: log(1, 2) }),
-      ]],
-      logMatching: [[1, 2], [
-        state(0, { term: 3, commitIndex: 0, log: log(1, 2, 3) }),
-        state(1, { term: 3, commitIndex: 0, log: log(1, 1, 3) }),
-      ]],
+      appliedAgrees: [
+        [1, 2],
+        ["000100 CMIT S1 applied command: 101, index: 4", "000120 CMIT S2 applied command: 102, index: 4"],
+      ],
+      committedStays: [
+        [1, 3],
+        [
+          state(0, { term: 2, commitIndex: 2, log: log(1, 2) }),
+          state(1, { term: 2, commitIndex: 1, log: log(1, 1) }),
+          state(1, { term: 2, commitIndex: 2, log: log(1, 1) }),
+        ],
+      ],
+      newestLogLeads: [
+        [1, 2],
+        [
+          state(0, { role: "candidate", term: 3, votedFor: 0, commitIndex: 0, log: log(1) }),
+          state(1, { role: "follower", term: 3, votedFor: 0, commitIndex: 0, log: log(1, 1) }),
+        ],
+      ],
+      leaderCompleteness: [
+        [1, 2],
+        [
+          state(0, { term: 2, commitIndex: 2, log: log(1, 2) }),
+          state(1, { role: "leader", term: 3, commitIndex: 1, log: log(1) }),
+        ],
+      ],
+      leaderAppendsOnly: [
+        [1, 2],
+        [
+          state(0, { role: "leader", term: 2, commitIndex: 0, log: log(1, 1) }),
+          state(0, { role: "leader", term: 2, commitIndex: 0, log: log(1, 2) }),
+        ],
+      ],
+      ownTermCommits: [
+        [1, 2],
+        [
+          state(0, { role: "leader", term: 4, commitIndex: 1, log: log(1, 2) }),
+          state(0, { role: "leader", term: 4, commitIndex: 2, log: log(1, 2) }),
+        ],
+      ],
+      logMatching: [
+        [1, 2],
+        [
+          state(0, { term: 3, commitIndex: 0, log: log(1, 2, 3) }),
+          state(1, { term: 3, commitIndex: 0, log: log(1, 1, 3) }),
+        ],
+      ],
     };
   for (const [rule, [expected, lines]] of Object.entries(cases)) {
     const [first, ...others] = broken(lines.join("\n"));
@@ -234,11 +255,10 @@ Deno.test("reports repeated failed elections, but not a few split votes", () => 
     onlyRun([...terms.slice(0, 3).map(campaign), won, ...terms.slice(3).map(campaign)].join("\n")).notes,
   );
 
-  assert.deepEqual([lost?.count, lost?.servers, lost?.lines.map(({ line }) => line)], [
-    6,
-    ["S0", "S1", "S2"],
-    [1, 6],
-  ]);
+  assert.deepEqual(
+    [lost?.count, lost?.servers, lost?.lines.map(({ line }) => line)],
+    [6, ["S0", "S1", "S2"], [1, 6]],
+  );
   assert.equal(found, null);
 });
 

@@ -155,12 +155,11 @@ async function gradeProject(
   if (grade.milestonesHeld > 0 || grade.verdict.kind !== "fails" || !isUsual) return grade;
   if (!starterWorks.has(language.key)) {
     const start = [...starterFiles(language)].map(([name, bytes]) => ({ name, read: async () => bytes }));
-    const trial = gradeInSandbox(start, { language, root: "", source: null }, {
-      ...options,
-      milestone: 1,
-      seeds: [0],
-      minutesMax: BUILD_MINUTES_MAX,
-    });
+    const trial = gradeInSandbox(
+      start,
+      { language, root: "", source: null },
+      { ...options, milestone: 1, seeds: [0], minutesMax: BUILD_MINUTES_MAX },
+    );
     starterWorks.set(language.key, trial.then(({ verdict }) => verdict.kind !== "fails"));
   }
   if (await starterWorks.get(language.key)) return grade;

@@ -132,10 +132,11 @@ function tableLines(
   const shown = notes.map(({ commit, ...note }) =>
     commit === undefined || !isState(note) ? note : { ...note, commit: note.rawCommit! }
   ).map(({ role, ...note }) => role === undefined || unread.includes("roles") ? note : { ...note, role });
-  return clusterLines(shown, { line, focusIndex: contradictions[0]?.facts.index }, {
-    ...logWords,
-    line: () => words.at(atMs),
-  }).map((row) => `  ${row}`);
+  return clusterLines(
+    shown,
+    { line, focusIndex: contradictions[0]?.facts.index },
+    { ...logWords, line: () => words.at(atMs) },
+  ).map((row) => `  ${row}`);
 }
 
 /** What one of Flotilla's tests has found, with the server's last steps that bear on it. */

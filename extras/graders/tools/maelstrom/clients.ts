@@ -120,11 +120,11 @@ export class Clients {
     }
     this.#turn.requestCount += 1;
     const value = 1 + below(VALUES - 1);
-    const requests = [{ type: "read" }, { type: "write", value }, {
-      type: "cas",
-      from: below(VALUES),
-      to: value,
-    }] as const;
+    const requests = [
+      { type: "read" },
+      { type: "write", value },
+      { type: "cas", from: below(VALUES), to: value },
+    ] as const;
     return { key, request: requests[below(requests.length)]! };
   }
 }

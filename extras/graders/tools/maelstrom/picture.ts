@@ -56,8 +56,8 @@ export function spaceTimePicture(
   .known { fill: #cfdde8; stroke: #1d5a8a } .unknown { fill: none; stroke: #1d5a8a; stroke-dasharray: 4 3 } .wrong { fill: #c2410c }
 </style>
 <text x="8" y="24" class="title">${
-    escape(`No order of these requests explains: ${operationText(wrong)}`)
-  }</text>
+  escape(`No order of these requests explains: ${operationText(wrong)}`)
+}</text>
 ${[...lines, ...arrows, ...bars].join("\n")}
 </svg>
 `;

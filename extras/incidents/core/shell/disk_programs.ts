@@ -50,11 +50,10 @@ const iostat: Program = ({ machine, args }) =>
   repeated(
     args,
     () =>
-      table([["Device", "w_await", "%util"], [
-        "vda",
-        machine.diskSpeed.syncMs.toFixed(2),
-        isDiskBusy(machine) ? "100.00" : "1.20",
-      ]]),
+      table([
+        ["Device", "w_await", "%util"],
+        ["vda", machine.diskSpeed.syncMs.toFixed(2), isDiskBusy(machine) ? "100.00" : "1.20"],
+      ]),
   );
 
 const iotop: Program = ({ machine, args }) =>
@@ -156,12 +155,11 @@ export const DISK_PROGRAMS: Readonly<Record<string, Program>> = {
   fuser,
   lsblk: () =>
     print(
-      table([["NAME", "SIZE", "TYPE", "MOUNTPOINTS"], ["vda", "20G", "disk"], [
-        "└─vda1",
-        "20G",
-        "part",
-        "/",
-      ]]),
+      table([
+        ["NAME", "SIZE", "TYPE", "MOUNTPOINTS"],
+        ["vda", "20G", "disk"],
+        ["└─vda1", "20G", "part", "/"],
+      ]),
     ),
   findmnt: () =>
     print(table([["TARGET", "SOURCE", "FSTYPE", "OPTIONS"], ["/", DEVICE, "ext4", "rw,relatime"]])),

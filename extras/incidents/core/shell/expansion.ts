@@ -115,8 +115,10 @@ function expandBraces(word: Word): readonly Word[] {
       ? [text]
       : from === undefined
       ? text.slice(1, -1).split(",")
-      : Array.from({ length: count }, (_, at) =>
-        (from + at * Math.sign(to! - from)).toString(base).padStart(width, "0"));
+      : Array.from(
+        { length: count },
+        (_, at) => (from + at * Math.sign(to! - from)).toString(base).padStart(width, "0"),
+      );
     texts = texts.flatMap((before) => choices.map((choice) => before + choice));
   }
   return wordsOf(texts.join(" "));

@@ -89,10 +89,12 @@ function* find({ world, machine: { files }, args, run }: ProgramCall): ProgramRu
     for (let word = words.shift(); word !== undefined && word !== ")"; word = words.shift()) {
       if (word === "!" || word === "-not") isWanted = !isWanted;
       else if (word === "-o" || word === "-or") [any, all] = [any || all, true];
-      else {[all, isWanted] = [
+      else {
+        [all, isWanted] = [
           (word === "(" ? passes(path, words) : holds(path, word, words[0] ?? "")) === isWanted && all,
           true,
-        ];}
+        ];
+      }
     }
     return any || all;
   };

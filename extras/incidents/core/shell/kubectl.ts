@@ -23,10 +23,12 @@ const AS_SERVICE =
 const FIXED: readonly (readonly [kinds: RegExp, rows: readonly (readonly string[])[]])[] = [
   [/^(no|nodes?)$/, [["NAME", "STATUS"], ["worker1", "Ready"], ["worker2", "Ready"]]],
   [/^(ns|namespaces?)$/, [["NAME", "STATUS"], ["kube-system", "Active"], ["shop", "Active"]]],
-  [/^(cs|componentstatus(es)?)$/, [["NAME", "STATUS"], ["scheduler", "Healthy"], [
-    "controller-manager",
-    "Healthy",
-  ], ["etcd-0", "Healthy"]]],
+  [/^(cs|componentstatus(es)?)$/, [
+    ["NAME", "STATUS"],
+    ["scheduler", "Healthy"],
+    ["controller-manager", "Healthy"],
+    ["etcd-0", "Healthy"],
+  ]],
 ];
 
 export function* kubectl({ world: { clients, site }, args }: ProgramCall): ProgramRun {

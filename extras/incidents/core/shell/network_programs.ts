@@ -153,12 +153,10 @@ function ip({ machine: { address }, world: { site }, args }: ProgramCall): Progr
       ),
     );
   }
-  const links = [["lo", "LOOPBACK", "UNKNOWN", "127.0.0.1/8"], [
-    "eth0",
-    "BROADCAST,MULTICAST",
-    "UP",
-    `${address}/24`,
-  ]] as const;
+  const links = [
+    ["lo", "LOOPBACK", "UNKNOWN", "127.0.0.1/8"],
+    ["eth0", "BROADCAST,MULTICAST", "UP", `${address}/24`],
+  ] as const;
   if (args.some((arg) => arg.startsWith("-br"))) {
     return print(table(links.map(([name, , state, own]) => [name, state, own])));
   }
@@ -210,10 +208,10 @@ function* curl({ world, machine, args }: ProgramCall): ProgramRun {
   const endpoint = parseUrl(url), beganMs = site.time.nowMs;
   const end = function* (code: string, status = 0, why = ""): ShellRun {
     if (status !== 0 && (!has("s") || has("S"))) yield* fail(`curl: (${status}) ${why}`);
-    const figures = new Map([["http_code", code], [
-      "time_total",
-      ((site.time.nowMs - beganMs + 1) / SECOND_MS).toFixed(6),
-    ]]);
+    const figures = new Map([
+      ["http_code", code],
+      ["time_total", ((site.time.nowMs - beganMs + 1) / SECOND_MS).toFixed(6)],
+    ]);
     yield* write(
       unescaped(value("w", "write-out") ?? "").replace(/%\{(\w+)\}/g, (_, name) => figures.get(name) ?? "0"),
     );

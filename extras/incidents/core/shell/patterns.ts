@@ -39,10 +39,10 @@ export function matchesGlob(text: string, glob: string): boolean {
  * In a basic pattern, groups and repetitions are written with a backslash. Null for one that cannot be read.
  */
 export function posixPattern(pattern: string, { isExtended = false, flags = "" }): RegExp | null {
-  const extended = isExtended
-    ? pattern
-    : pattern.replace(/\\([(){}+?|])|\\.|([(){}+?|])/g, (all, special, plain) =>
-      special ?? (plain ? `\\${plain}` : all));
+  const extended = isExtended ? pattern : pattern.replace(
+    /\\([(){}+?|])|\\.|([(){}+?|])/g,
+    (all, special, plain) => special ?? (plain ? `\\${plain}` : all),
+  );
   return regExpOf(
     extended.replace(/\[:(\w+):\]/g, (all, name) => CLASSES[name] ?? all).replace(/\\[<>]/g, "\\b"),
     flags,

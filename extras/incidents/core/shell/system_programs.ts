@@ -40,18 +40,10 @@ function free({ machine, args }: ProgramCall): ProgramRun {
 const vmstat: Program = ({ machine, args }) =>
   repeated(args, (turn) => {
     const waits = Number(isDiskBusy(machine)), free = Math.round((MEMORY_BYTES - usedMemory(machine)) / 1024);
-    const rows = [["r", "b", "swpd", "free", "si", "so", "us", "sy", "id", "wa"], [
-      0,
-      waits,
-      0,
-      free,
-      0,
-      0,
-      1,
-      1,
-      98 - 49 * waits,
-      49 * waits,
-    ]];
+    const rows = [
+      ["r", "b", "swpd", "free", "si", "so", "us", "sy", "id", "wa"],
+      [0, waits, 0, free, 0, 0, 1, 1, 98 - 49 * waits, 49 * waits],
+    ];
     return table(rows).split("\n").slice(Math.min(1, turn)).join("\n");
   });
 

@@ -18,10 +18,12 @@ const SECONDS_MAX = 1e11;
  */
 export function readTime(text: string, now: number): number | null {
   const midnight = now - now % DAY_SECONDS;
-  const named = new Map([["now", now], ["today", midnight], ["yesterday", midnight - DAY_SECONDS], [
-    "tomorrow",
-    midnight + DAY_SECONDS,
-  ]]);
+  const named = new Map([
+    ["now", now],
+    ["today", midnight],
+    ["yesterday", midnight - DAY_SECONDS],
+    ["tomorrow", midnight + DAY_SECONDS],
+  ]);
   const [, sign, count, unit = "", ago] = /^([-+]?)(\d{1,4}) *(mo|[smhdwy])[a-z]*( ago)?$/.exec(text) ?? [];
   if (count !== undefined) {
     return now + (sign === "-" || ago ? -1 : 1) * Number(count) * (UNITS[unit] ?? 30 * DAY_SECONDS);

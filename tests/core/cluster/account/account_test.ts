@@ -190,16 +190,19 @@ Deno.test("events without facts give no invented reason", () => {
     builder.take({ ...event, event: { ...event.event, facts: undefined } as never });
   }
   const archive = new ObservedArchive(), observed = new AccountBuilder(run.plan);
-  archive.take([
-    { number: 1, atMs: 0, what: { kind: "attached", members: 3 } },
-    { number: 2, atMs: 9, what: { kind: "silent", name: "a" } },
-    { number: 3, atMs: 99, what: { kind: "leads", name: "b", term: 7 } },
-    ...[["ab", "ba", "cb", "bc"], ["ab", "ba"], []].map((links, at) => ({
-      number: 4 + at,
-      atMs: 100 + at,
-      what: { kind: "links", names: [..."abc"], cuts: links.map(([from, to]) => ({ from, to })) } as never,
-    })),
-  ], []);
+  archive.take(
+    [
+      { number: 1, atMs: 0, what: { kind: "attached", members: 3 } },
+      { number: 2, atMs: 9, what: { kind: "silent", name: "a" } },
+      { number: 3, atMs: 99, what: { kind: "leads", name: "b", term: 7 } },
+      ...[["ab", "ba", "cb", "bc"], ["ab", "ba"], []].map((links, at) => ({
+        number: 4 + at,
+        atMs: 100 + at,
+        what: { kind: "links", names: [..."abc"], cuts: links.map(([from, to]) => ({ from, to })) } as never,
+      })),
+    ],
+    [],
+  );
   for (const event of archive.events) observed.take(event);
   const polled = observed.account;
 

@@ -21,14 +21,17 @@ export class AccountedRun {
   constructor(settings: Partial<ClusterPlan>, listener: RunListener = {}) {
     const plan = { size: 3, seed: 1, rules: "etcd", profile: "teaching", ...settings } as const;
     this.builder = new AccountBuilder(plan);
-    this.run = new SimRun({ plan }, {
-      ...listener,
-      onEvent: (own) => {
-        const event = eventOf(own, (id) => nameIn(this.run, id));
-        this.builder.take(event);
-        this.afterEvent(event);
+    this.run = new SimRun(
+      { plan },
+      {
+        ...listener,
+        onEvent: (own) => {
+          const event = eventOf(own, (id) => nameIn(this.run, id));
+          this.builder.take(event);
+          this.afterEvent(event);
+        },
       },
-    });
+    );
   }
 }
 

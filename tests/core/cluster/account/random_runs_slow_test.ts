@@ -43,10 +43,10 @@ Deno.test("in random runs of 1 to 9 members, every line is true when written, an
 function checkRun(seed: number, witness: Witness): void {
   const prng = new Prng(seed);
   const answers = new Map<number, boolean>();
-  const accounted = new AccountedRun({ size: seed % 9 + 1, seed, rules: seed % 2 ? "etcd" : "textbook" }, {
-    onSend: witness.onSend,
-    onResponse: (requestId, { kind }) => answers.set(requestId, kind === "ok"),
-  });
+  const accounted = new AccountedRun(
+    { size: seed % 9 + 1, seed, rules: seed % 2 ? "etcd" : "textbook" },
+    { onSend: witness.onSend, onResponse: (requestId, { kind }) => answers.set(requestId, kind === "ok") },
+  );
   const { run, builder } = accounted;
   const [known, finished] = [new Map<number, Line>(), new Map<number, string>()];
   const [leaders, requestIds] = [new Set<string>(), [] as number[]];

@@ -202,11 +202,10 @@ Deno.test("a split vote promises a winner only where chance can bring one", () =
     return text.includes("Random timeouts break the tie");
   };
 
-  assert.deepEqual([promises(0), promises(400), promises(0, { broken: "randomTimeouts" })], [
-    true,
-    false,
-    false,
-  ]);
+  assert.deepEqual(
+    [promises(0), promises(400), promises(0, { broken: "randomTimeouts" })],
+    [true, false, false],
+  );
 });
 
 Deno.test("a listener hears a storm begin, learns its cause, and hears it end", () => {

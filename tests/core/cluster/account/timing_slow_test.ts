@@ -191,12 +191,10 @@ function slowFollower({ run, leader, act }: Scene): void {
   const slow = run.sim.ids.find((id) => id !== leader)!;
   const settings = { delayMsMin: 409, delayMsMax: 415 };
   for (const other of run.sim.ids.filter((id) => id !== slow)) {
-    act([{ kind: "link", from: slow, to: other, settings }, {
-      kind: "link",
-      from: other,
-      to: slow,
-      settings,
-    }]);
+    act([
+      { kind: "link", from: slow, to: other, settings },
+      { kind: "link", from: other, to: slow, settings },
+    ]);
   }
 }
 

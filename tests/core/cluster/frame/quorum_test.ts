@@ -90,10 +90,11 @@ Deno.test("the headline ends after its first sentence, in both languages", () =>
     splitAfterSentence(rich).map(plain)
   );
 
-  assert.deepEqual(parts, [["infra1 is the leader in term 2.", " Its heartbeats prevent an election."], [
-    "任期 2 的领导者是 infra1。",
-    "它的心跳阻止其他成员发起选举。",
-  ], ["no stop", ""]]);
+  assert.deepEqual(parts, [
+    ["infra1 is the leader in term 2.", " Its heartbeats prevent an election."],
+    ["任期 2 的领导者是 infra1。", "它的心跳阻止其他成员发起选举。"],
+    ["no stop", ""],
+  ]);
 });
 
 Deno.test("right after a large rise in round trip, the headline does not promise that no election follows", () => {

@@ -103,10 +103,10 @@ Deno.test("without a leader, renewals are stuck, requests fail, and a watch that
     count: 1,
     range: { from: "/strict/", end: "/strict0" },
   }]);
-  assert.deepEqual([requests.reads, requests.writes], [
-    { served: 0, failed: 0, abandoned: 1 },
-    { served: 0, failed: 1, abandoned: 0 },
-  ]);
+  assert.deepEqual(
+    [requests.reads, requests.writes],
+    [{ served: 0, failed: 0, abandoned: 1 }, { served: 0, failed: 1, abandoned: 0 }],
+  );
 });
 
 Deno.test("a request's own error is no failure, and a slow reader's watch keeps its position", () => {
@@ -119,10 +119,10 @@ Deno.test("a request's own error is no failure, and a slow reader's watch keeps 
 
   const { requests, watches, revision } = host.clients.takeReport();
   assert.deepEqual(requests.writes, { served: 31, failed: 0, abandoned: 0 });
-  assert.deepEqual(watches.map(({ isSlow, position }) => [isSlow, position]), [[true, 16], [
-    false,
-    revision,
-  ]]);
+  assert.deepEqual(watches.map(({ isSlow, position }) => [isSlow, position]), [
+    [true, 16],
+    [false, revision],
+  ]);
 });
 
 Deno.test("a report stays small with 500 leases and 500 watches, and counts what it leaves out", () => {

@@ -98,9 +98,13 @@ Deno.test("a long JSON transaction is also decoded incrementally, with either st
     assert(count > 15 * STEP_COUNT_MIN, `${count} steps`);
   }
   for (
-    const success of [[{ request_txn: { success: [{}] } }], [{
-      request_txn: { success: [{ request_put: { key: "?" } }] },
-    }], 1]
+    const success of [
+      [{ request_txn: { success: [{}] } }],
+      [{
+        request_txn: { success: [{ request_put: { key: "?" } }] },
+      }],
+      1,
+    ]
   ) {
     const json = { success };
     assert.deepEqual(runSteps(TXN.readJsonInSteps!(json, CONTEXT)).value, TXN.readRequestJson(json, CONTEXT));

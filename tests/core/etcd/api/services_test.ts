@@ -128,10 +128,10 @@ Deno.test("each part of a transaction's answer has its own header, with the revi
   const { header, responses } = fromBinary(TxnResponseSchema, bytes);
   assert.equal(header?.revision, 9n);
   assert.ok(responses[0]?.response.case === "responsePut");
-  assert.deepEqual([
-    responses[0].response.value.header?.revision,
-    responses[0].response.value.header?.memberId,
-  ], [9n, 0n]);
+  assert.deepEqual(
+    [responses[0].response.value.header?.revision, responses[0].response.value.header?.memberId],
+    [9n, 0n],
+  );
   assert.ok(
     responses[1]?.response.case === "responseTxn" && responses[1].response.value.header?.revision === 0n,
   );
@@ -182,9 +182,12 @@ Deno.test("membership calls carry ids, URLs and the time, and are refused where 
     withHeader({ kind: "members", members: [member], changed: null }),
   );
   const [listed] = fromBinary(MemberListResponseSchema, bytes).members;
-  assert.deepEqual([listed?.ID, listed?.name, listed?.peerURLs], [0xfd422379fda50e48n, "infra3", [
-    "http://p:1",
-  ]]);
+  assert.deepEqual(
+    [listed?.ID, listed?.name, listed?.peerURLs],
+    [0xfd422379fda50e48n, "infra3", [
+      "http://p:1",
+    ]],
+  );
 });
 
 Deno.test("a status contains its leader's id, or zero without a leader", () => {
@@ -322,25 +325,24 @@ function lengthVarint(bytes: Uint8Array): number[] {
 const CONVERSATION: readonly (readonly [method: string, request: JsonValue, answer: unknown])[] = [
   ["Lease/LeaseGrant", { ID: 7, TTL: 10 }, { ID: "7", TTL: "10" }],
   ["KV/Put", { key: "YQ==", value: "MQ==", lease: 7 }, {}],
-  ["Lease/LeaseTimeToLive", { ID: "7", keys: true }, {
-    ID: "7",
-    TTL: "9",
-    grantedTTL: "10",
-    keys: ["YQ=="],
-  }],
+  ["Lease/LeaseTimeToLive", { ID: "7", keys: true }, { ID: "7", TTL: "9", grantedTTL: "10", keys: ["YQ=="] }],
   ["Lease/LeaseTimeToLive", { ID: "8" }, { ID: "8", TTL: "-1" }],
   ["Lease/LeaseLeases", {}, { leases: [{ ID: "7" }] }],
-  ["KV/DeleteRange", { key: "YQ==", prev_kv: true }, {
-    deleted: "1",
-    prev_kvs: [{
-      key: "YQ==",
-      value: "MQ==",
-      create_revision: "2",
-      mod_revision: "2",
-      version: "1",
-      lease: "7",
-    }],
-  }],
+  [
+    "KV/DeleteRange",
+    { key: "YQ==", prev_kv: true },
+    {
+      deleted: "1",
+      prev_kvs: [{
+        key: "YQ==",
+        value: "MQ==",
+        create_revision: "2",
+        mod_revision: "2",
+        version: "1",
+        lease: "7",
+      }],
+    },
+  ],
   ["Lease/LeaseRevoke", { ID: "7" }, {}],
   ["KV/Compact", { revision: "3" }, {}],
   ["KV/Compact", { revision: "3" }, "etcdserver: mvcc: required revision has been compacted"],
@@ -351,9 +353,11 @@ const CONVERSATION: readonly (readonly [method: string, request: JsonValue, answ
   ["Maintenance/MoveLeader", {}, "etcdserver: bad leader transferee"],
   ["Auth/RoleGrantPermission", { name: "r" }, "etcdserver: permission not given"],
   ["Cluster/MemberPromote", { ID: "1" }, "etcdserver: can only promote a learner member"],
-  ["Cluster/MemberUpdate", { ID: "1", peerURLs: ["http://n1:1"] }, {
-    members: [{ ID: "1", name: "n1", peerURLs: ["http://n1:1"], clientURLs: ["http://n1:2379"] }],
-  }],
+  [
+    "Cluster/MemberUpdate",
+    { ID: "1", peerURLs: ["http://n1:1"] },
+    { members: [{ ID: "1", name: "n1", peerURLs: ["http://n1:1"], clientURLs: ["http://n1:2379"] }] },
+  ],
   // With these requests every member of etcd 3.4 exits, because its transport needs an address.
   [
     "Cluster/MemberUpdate",

@@ -46,18 +46,21 @@ class Caller {
     const method = ETCD_CALLS.get(path);
     assert(method, path);
     this.#host = host;
-    this.#call = method.open({ member: withCredentials(host.driver, who), requireLeader: false }, {
-      send: (response) => {
-        // Both forms have the same content.
-        assert(response.toBytes().length > 0);
-        this.#received.push(response.toJson() as Json);
-        if (this.reads) this.#call.ackResponses(1);
+    this.#call = method.open(
+      { member: withCredentials(host.driver, who), requireLeader: false },
+      {
+        send: (response) => {
+          // Both forms have the same content.
+          assert(response.toBytes().length > 0);
+          this.#received.push(response.toJson() as Json);
+          if (this.reads) this.#call.ackResponses(1);
+        },
+        end: (error) => {
+          assert.equal(this.end, undefined, "ended twice");
+          this.end = error;
+        },
       },
-      end: (error) => {
-        assert.equal(this.end, undefined, "ended twice");
-        this.end = error;
-      },
-    });
+    );
   }
 
   send(body: Json): void {
@@ -219,10 +222,13 @@ Deno.test("an answer that is ready early waits for those before it, and one erro
     cancel: (requestId) => cancelled.push(requestId),
   };
   const ids: unknown[] = [];
-  const call = ETCD_CALLS.get("/etcdserverpb.Lease/LeaseKeepAlive")!.open({ member, requireLeader: false }, {
-    send: (response) => ids.push((response.toJson() as Json).ID),
-    end: (error) => ids.push(error?.message),
-  });
+  const call = ETCD_CALLS.get("/etcdserverpb.Lease/LeaseKeepAlive")!.open(
+    { member, requireLeader: false },
+    {
+      send: (response) => ids.push((response.toJson() as Json).ID),
+      end: (error) => ids.push(error?.message),
+    },
+  );
   const header = { clusterId: CLUSTER, memberId: A, revision: 1, raftTerm: 1 };
   const answer = (place: number) => {
     const id = `${place}`.padStart(16, "0");
@@ -432,10 +438,10 @@ Deno.test("an observer that reads slowly is waited for, and misses no proclamati
 
 Deno.test("invalid messages are malformed, and a call that has ended receives nothing", () => {
   for (const [path, method] of ETCD_CALLS) {
-    const call = method.open({ member: new TestHost().driver, requireLeader: false }, {
-      send: () => {},
-      end: () => {},
-    });
+    const call = method.open(
+      { member: new TestHost().driver, requireLeader: false },
+      { send: () => {}, end: () => {} },
+    );
     assert.equal(call.receive(Uint8Array.of(0xff))?.kind, "malformed", path);
     assert.equal(call.takeJson("text")?.kind, "malformed", path);
     call.cancel();

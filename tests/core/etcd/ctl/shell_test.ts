@@ -38,11 +38,12 @@ Deno.test("a member is added and removed with the tutorial's commands and output
   );
 
   const id = /^Member ([0-9a-f]{16}) added to cluster ef37ad9dc622a7c4$/m.exec(added.out)?.[1];
-  const members = [[id!, "infra4", "4"], ["8211", "infra1", "1"], ["91bc", "infra2", "2"], [
-    "fd42",
-    "infra3",
-    "3",
-  ]]
+  const members = [
+    [id!, "infra4", "4"],
+    ["8211", "infra1", "1"],
+    ["91bc", "infra2", "2"],
+    ["fd42", "infra3", "3"],
+  ]
     .sort((a, b) => (a[0]! < b[0]! ? -1 : 1));
   assert.equal(
     added.out.split("\n\n")[1],

@@ -92,9 +92,9 @@ Deno.test("a user and a role are read back from etcd's database, and invalid byt
 
   assert.deepEqual(decodeUser(encodeUser(ann)), { kind: "user", ...ann });
   assert.deepEqual(decodeRole(encodeRole(role)), { kind: "role", ...role });
-  assert.deepEqual([decodeUser(utf8("\xff")).kind, decodeRole(utf8("\xff")).kind], [
-    "malformed",
-    "malformed",
-  ]);
+  assert.deepEqual(
+    [decodeUser(utf8("\xff")).kind, decodeRole(utf8("\xff")).kind],
+    ["malformed", "malformed"],
+  );
   assert.deepEqual([store.users(), store.roles(), store.enabled], [[ann], [role], true]);
 });

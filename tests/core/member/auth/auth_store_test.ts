@@ -177,11 +177,12 @@ Deno.test("a put without a lease needs permission for its own key only, whatever
 });
 
 Deno.test("a second grant for a range changes the first permission of its key, and is added beside later ones", () => {
-  const { store } = storeWith(["write", "a", ""], ["read", "a", "b"], ["read", "a", ""], [
-    "readWrite",
-    "a",
-    "b",
-  ]);
+  const { store } = storeWith(
+    ["write", "a", ""],
+    ["read", "a", "b"],
+    ["read", "a", ""],
+    ["readWrite", "a", "b"],
+  );
 
   const role = store.roles().find(({ name }) => name === "r")!;
 

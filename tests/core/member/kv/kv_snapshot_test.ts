@@ -48,11 +48,10 @@ Deno.test("a decoded store equals the encoded one and continues like it", () => 
 
     assert.deepEqual(copy.encode(), original.encode());
     assert.deepEqual(copy.hashKv(), original.hashKv());
-    assert.deepEqual([copy.sizeBytes, copy.recordCount, copy.keyCount], [
-      original.sizeBytes,
-      original.recordCount,
-      original.keyCount,
-    ]);
+    assert.deepEqual(
+      [copy.sizeBytes, copy.recordCount, copy.keyCount],
+      [original.sizeBytes, original.recordCount, original.keyCount],
+    );
     assert.deepEqual(copy.leaseKeys(LEASE), original.leaseKeys(LEASE));
     assert.deepEqual(copy.leases(), original.leases());
   }

@@ -38,11 +38,10 @@ Deno.test("a put raises the revision, keeps createRevision, and counts versions 
   applyAll(store, deleteRangeRequest({ key: utf8("a") }), put("a", "4"));
   const recreated = range(store, "a").kvs[0]!;
 
-  assert.deepEqual([beforeDeletion.createRevision, beforeDeletion.modRevision, beforeDeletion.version], [
-    2,
-    3,
-    2,
-  ]);
+  assert.deepEqual(
+    [beforeDeletion.createRevision, beforeDeletion.modRevision, beforeDeletion.version],
+    [2, 3, 2],
+  );
   assert.deepEqual([recreated.createRevision, recreated.modRevision, recreated.version], [6, 6, 1]);
   assert.equal(store.revision, 6);
   assert.equal(store.keyCount, 2);

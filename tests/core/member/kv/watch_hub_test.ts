@@ -127,10 +127,10 @@ Deno.test("compaction cancels the watches whose next revision it removes, and no
 
   const responses = takeAll();
 
-  assert.deepEqual(responses.map(({ watchId, compactRevision }) => [watchId, compactRevision]), [[0, 3], [
-    1,
-    null,
-  ]]);
+  assert.deepEqual(responses.map(({ watchId, compactRevision }) => [watchId, compactRevision]), [
+    [0, 3],
+    [1, null],
+  ]);
   assert.deepEqual(texts(responses), ["0: ", "1: put a=2 @3, put a=3 @4"]);
   assert.equal(hub.progress(store, STREAM, 0), null);
   apply(put("b"), put("b"), put("a", "4"), compact(7));
@@ -200,10 +200,18 @@ Deno.test("a long history is sent in responses of limited size, and the watches 
     sizes.push([next.watchId, eventsIn(next).length]);
   }
 
-  assert.deepEqual(sizes, [[0, 1000], [1, 1000], [2, 1], [0, 1000], [1, 1000], [2, 1], [0, 500], [1, 500], [
-    2,
-    1,
-  ], [2, 1]]);
+  assert.deepEqual(sizes, [
+    [0, 1000],
+    [1, 1000],
+    [2, 1],
+    [0, 1000],
+    [1, 1000],
+    [2, 1],
+    [0, 500],
+    [1, 500],
+    [2, 1],
+    [2, 1],
+  ]);
 });
 
 Deno.test("a response that has reached its size limit takes no further revision", () => {

@@ -203,21 +203,25 @@ export class TestCluster {
         commit: 0,
       };
       const snapshot = { meta: { index: 0, term: 0, confState }, data: new Uint8Array(0) };
-      return new TestNode(id, { hardState, snapshot, entries }, {
-        electionTicks: ELECTION_TICKS,
-        heartbeatTicks: 1,
-        preVote: false,
-        checkQuorum: false,
-        readOnly: "safe",
-        messageBytesMax: Infinity,
-        inflightMessagesMax: 256,
-        uncommittedBytesMax: Infinity,
-        committedBytesMax: Infinity,
-        disableConfChangeValidation: false,
-        stepDownOnRemoval: false,
-        prng: new Prng(seed * 1000 + i),
-        ...options,
-      });
+      return new TestNode(
+        id,
+        { hardState, snapshot, entries },
+        {
+          electionTicks: ELECTION_TICKS,
+          heartbeatTicks: 1,
+          preVote: false,
+          checkQuorum: false,
+          readOnly: "safe",
+          messageBytesMax: Infinity,
+          inflightMessagesMax: 256,
+          uncommittedBytesMax: Infinity,
+          committedBytesMax: Infinity,
+          disableConfChangeValidation: false,
+          stepDownOnRemoval: false,
+          prng: new Prng(seed * 1000 + i),
+          ...options,
+        },
+      );
     });
   }
 

@@ -287,11 +287,10 @@ Deno.test("a snapshot that the log already covers only raises the commit index",
   const ready = raft.takeReady();
 
   assert(before.commit < snapshot.meta.index);
-  assert.deepEqual([ready.snapshot, raft.commit, raft.lastIndex], [
-    null,
-    snapshot.meta.index,
-    before.lastIndex,
-  ]);
+  assert.deepEqual(
+    [ready.snapshot, raft.commit, raft.lastIndex],
+    [null, snapshot.meta.index, before.lastIndex],
+  );
   assert.deepEqual(ready.messagesAfterWrite.map(({ index }) => index), [snapshot.meta.index]);
   raft.written(ready.receipt!);
   raft.step(message({ ...envelope, kind: "snapshot", snapshot }));

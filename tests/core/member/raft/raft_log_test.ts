@@ -149,11 +149,10 @@ function playLog(prng: Prng): void {
 
 function compare(log: RaftLog, model: SpecLog, marks: { commit: number; applied: number }): void {
   assert.deepEqual([log.commit, log.applied], [marks.commit, marks.applied]);
-  assert.deepEqual([log.lastIndex, log.last().index, log.last().term], [
-    model.lastIndex,
-    model.lastIndex,
-    model.lastTerm,
-  ]);
+  assert.deepEqual(
+    [log.lastIndex, log.last().index, log.last().term],
+    [model.lastIndex, model.lastIndex, model.lastTerm],
+  );
   assert.equal(log.durable, model.safeIndex);
   for (let index = log.firstIndex - 1; index <= log.lastIndex; index++) {
     assert.equal(log.termAt(index), model.termAt(index));

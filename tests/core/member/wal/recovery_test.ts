@@ -108,11 +108,10 @@ Deno.test("every flipped bit of a snapshot file is detected, and an older snapsh
     const flipped = bytes.slice();
     flipped[bit >> 3]! ^= 1 << (bit & 7);
     const verdict = recovered(withFile(disk.image, file, flipped));
-    assert.deepEqual([verdict.snapshot, verdict.damagedSnapshotFile, verdict.entries.length], [
-      null,
-      file,
-      16,
-    ]);
+    assert.deepEqual(
+      [verdict.snapshot, verdict.damagedSnapshotFile, verdict.entries.length],
+      [null, file, 16],
+    );
   }
   for (let size = 0; size < bytes.length; size++) {
     assert.equal(recovered(withFile(disk.image, file, bytes.slice(0, size))).snapshot, null);

@@ -98,10 +98,12 @@ function wrongDisks(image: DiskImage): Record<string, DiskImage> {
   return {
     "nothing": new Map(),
     "its files in another order": new Map([...image].reverse()),
-    "files of others": new Map([...image, ["wal/readme", unwritten], [`old/${newest}`, unwritten], [
-      `${newest}.bak`,
-      unwritten,
-    ]]),
+    "files of others": new Map([
+      ...image,
+      ["wal/readme", unwritten],
+      [`old/${newest}`, unwritten],
+      [`${newest}.bak`, unwritten],
+    ]),
     "a log that was only begun": new Map([first]),
     "a log whose first write never arrived": new Map([[first[0], unwritten]]),
     "the same, with a snapshot": new Map([[first[0], unwritten], ...snapshots]),
@@ -215,19 +217,26 @@ function impossibleLogs(): Record<string, DiskImage> {
   const begun = hardStateRecord(hardState(1, 0));
   const entries = entriesOf(1, 5, 1).map(entryRecord);
   const { bytes, fileCheck } = encodeSnapshot(IDENTITY, snapshotAt(4, 1));
-  const marked = logOf(1, [begun, ...entries], [markRecord({ index: 4, term: 1, fileCheck }, false)], [
-    entries[1]!,
-  ]);
+  const marked = logOf(
+    1,
+    [begun, ...entries],
+    [markRecord({ index: 4, term: 1, fileCheck }, false)],
+    [entries[1]!],
+  );
   return {
     "it begins at entry 0": logOf(0, [begun]),
     "entries of a term that was not saved": logOf(1, entries),
     "half a vote": logOf(1, [{ ...begun, body: begun.body.slice(4) }]),
-    "half a mark": logOf(1, [begun, ...entries], [{
-      kind: "snapshotMark",
-      index: 3,
-      term: 1,
-      body: new Uint8Array(4),
-    }]),
+    "half a mark": logOf(
+      1,
+      [begun, ...entries],
+      [{
+        kind: "snapshotMark",
+        index: 3,
+        term: 1,
+        body: new Uint8Array(4),
+      }],
+    ),
     "a tail that was cut below its snapshot": marked.set(snapshotFile({ index: 4, term: 1 }), bytes),
   };
 }

@@ -234,10 +234,11 @@ Deno.test("entries have etcd's bytes, as in two entries from the log of a real e
 Deno.test("both forms of a conf change keep everything they can contain, and refuse the rest", () => {
   const joint: ConfChange = {
     transition: "explicit",
-    changes: [{ kind: "remove", member: memberIdOf(1) }, { kind: "addVoter", member: memberIdOf(4) }, {
-      kind: "update",
-      member: memberIdOf(2),
-    }],
+    changes: [
+      { kind: "remove", member: memberIdOf(1) },
+      { kind: "addVoter", member: memberIdOf(4) },
+      { kind: "update", member: memberIdOf(2) },
+    ],
     context: utf8("why"),
     requestId: 0n,
   };

@@ -169,9 +169,14 @@ export class ScriptWriter {
     switch (this.#below(6)) {
       case 0:
       case 1: {
-        const peerURLs = this.#pick([[url], [url], [...this.#learnerUrls], [], ["nowhere"], [
-          "http://127.0.0.1",
-        ]]);
+        const peerURLs = this.#pick([
+          [url],
+          [url],
+          [...this.#learnerUrls],
+          [],
+          ["nowhere"],
+          ["http://127.0.0.1"],
+        ]);
         return {
           method: Cluster.method.memberAdd,
           path: "cluster/member/add",

@@ -76,9 +76,8 @@ export function availabilityAdvice(
     const surplus = working.length + unasked.length - quorum;
     const laggingCount = laggingVoters(situation, rounds).length;
     // During an election, voters respond without following a leader.
-    const respondingCount = [...working, ...absent].filter((one) =>
-      isAnswering(one) || isHealthUnknown(one)
-    ).length;
+    const respondingCount =
+      [...working, ...absent].filter((one) => isAnswering(one) || isHealthUnknown(one)).length;
     const tolerated = Math.min(respondingCount - quorum, Math.max(0, surplus - laggingCount));
     const spare = silent.every(({ isLearner }) => isLearner) ? null : tolerated;
     duties.push({ kind: "down", names: labelsOf(silent), spare, steps: stepsToReach(situation, silent) });

@@ -71,10 +71,12 @@ function wallObstacles({ points }: WallCurve): Obstacle[] {
 
 function siteObstacles({ boxes, trunks, headHeight }: SiteGround): Obstacle[] {
   const borders = boxes.flatMap(({ area: { left, right, top, bottom } }) => {
-    const corners = [{ x: left, y: top }, { x: right, y: top }, { x: right, y: bottom }, {
-      x: left,
-      y: bottom,
-    }];
+    const corners = [
+      { x: left, y: top },
+      { x: right, y: top },
+      { x: right, y: bottom },
+      { x: left, y: bottom },
+    ];
     return corners.map((from, at) => lineOf({ from, to: corners[(at + 1) % 4]! }, 1));
   });
   const links = trunks.flatMap((trunk) => [

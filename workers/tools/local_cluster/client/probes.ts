@@ -107,10 +107,11 @@ export async function answersPeers(member: LocalMember): Promise<boolean> {
 /** Undefined if the member does not tell. etcd tells only its revision, which leaves out unapplied writes. */
 export async function holdingsAt(member: LocalMember): Promise<Holdings | undefined> {
   const url = innerUrlOf(member);
-  const found = await probe(url, { tls: SELF_SIGNED, peerUrls: [] }, {
-    report: BLANK_REPORT,
-    msMax: READ_TIMEOUT_MS,
-  });
+  const found = await probe(
+    url,
+    { tls: SELF_SIGNED, peerUrls: [] },
+    { report: BLANK_REPORT, msMax: READ_TIMEOUT_MS },
+  );
   if (found.kind === "member" && found.report !== null) return found.report.holdings;
   const revision = (await fetchPeerHash(url, 0, SELF_SIGNED))?.revision ?? 0;
   return revision > 1 ? { revision, details: null } : undefined;

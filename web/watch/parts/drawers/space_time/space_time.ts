@@ -77,10 +77,10 @@ export function timeRuler(
     x += own;
     return piece;
   });
-  const scale = scaleLinear([fromMs, ...placed.map((one) => one.toMs)], [
-    0,
-    ...placed.map((one) => one.x + one.width),
-  ]);
+  const scale = scaleLinear(
+    [fromMs, ...placed.map((one) => one.toMs)],
+    [0, ...placed.map((one) => one.x + one.width)],
+  );
   return {
     fromMs,
     toMs,
