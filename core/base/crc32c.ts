@@ -5,32 +5,21 @@
 import { viewOf } from "./bytes.ts";
 
 const POLYNOMIAL = 0x82f63b78;
-const [T0, T1, T2, T3, T4, T5, T6, T7] = makeTables();
+/** The eight tables, one after the other. With eight arrays, the compiled loops can be half as fast. */
+const TABLES = makeTables();
 
-type Tables = readonly [
-  Int32Array,
-  Int32Array,
-  Int32Array,
-  Int32Array,
-  Int32Array,
-  Int32Array,
-  Int32Array,
-  Int32Array,
-];
-
-function makeTables(): Tables {
-  const first = new Int32Array(256);
+function makeTables(): Int32Array {
+  const tables = new Int32Array(8 * 256);
   for (let n = 0; n < 256; n++) {
     let c = n;
     for (let bit = 0; bit < 8; bit++) c = c & 1 ? (c >>> 1) ^ POLYNOMIAL : c >>> 1;
-    first[n] = c;
+    tables[n] = c;
   }
-  const tables = [first];
-  for (let t = 1; t < 8; t++) {
-    const previous = tables[t - 1]!;
-    tables.push(previous.map((c) => (c >>> 8) ^ first[c & 0xff]!));
+  for (let at = 256; at < tables.length; at++) {
+    const previous = tables[at - 256]!;
+    tables[at] = (previous >>> 8) ^ tables[previous & 0xff]!;
   }
-  return tables as unknown as Tables;
+  return tables;
 }
 
 /**
@@ -55,10 +44,12 @@ export function crc32cOfPart(bytes: Uint8Array, start: number, end: number, prev
   let at = start;
   for (; at + 8 <= end; at += 8) {
     crc ^= bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24);
-    crc = T7[crc & 0xff]! ^ T6[(crc >>> 8) & 0xff]! ^ T5[(crc >>> 16) & 0xff]! ^ T4[crc >>> 24]! ^
-      T3[bytes[at + 4]!]! ^ T2[bytes[at + 5]!]! ^ T1[bytes[at + 6]!]! ^ T0[bytes[at + 7]!]!;
+    crc = TABLES[0x700 | (crc & 0xff)]! ^ TABLES[0x600 | (crc >>> 8 & 0xff)]! ^
+      TABLES[0x500 | (crc >>> 16 & 0xff)]! ^ TABLES[0x400 | (crc >>> 24)]! ^
+      TABLES[0x300 | bytes[at + 4]!]! ^ TABLES[0x200 | bytes[at + 5]!]! ^
+      TABLES[0x100 | bytes[at + 6]!]! ^ TABLES[bytes[at + 7]!]!;
   }
-  for (; at < end; at++) crc = (crc >>> 8) ^ T0[(crc ^ bytes[at]!) & 0xff]!;
+  for (; at < end; at++) crc = (crc >>> 8) ^ TABLES[(crc ^ bytes[at]!) & 0xff]!;
   return ~crc >>> 0;
 }
 
@@ -69,7 +60,7 @@ export function crc32cOfView(view: DataView, start: number, end: number, previou
   for (let size; (size = Math.min(BLOCK_BYTES, end - at) & ~7) > 0; at += size) {
     crc = checksumBlock(view, at, at + size, crc);
   }
-  for (; at < end; at++) crc = (crc >>> 8) ^ T0[(crc ^ view.getUint8(at)) & 0xff]!;
+  for (; at < end; at++) crc = (crc >>> 8) ^ TABLES[(crc ^ view.getUint8(at)) & 0xff]!;
   return ~crc >>> 0;
 }
 
@@ -77,8 +68,10 @@ function checksumBlock(view: DataView, start: number, end: number, previous: num
   let crc = previous;
   for (let at = start; at < end; at += 8) {
     const low = crc ^ view.getInt32(at, true), high = view.getInt32(at + 4, true);
-    crc = T3[high & 0xff]! ^ T2[(high >>> 8) & 0xff]! ^ T1[(high >>> 16) & 0xff]! ^ T0[high >>> 24]! ^
-      T7[low & 0xff]! ^ T6[(low >>> 8) & 0xff]! ^ T5[(low >>> 16) & 0xff]! ^ T4[low >>> 24]!;
+    crc = TABLES[0x300 | (high & 0xff)]! ^ TABLES[0x200 | (high >>> 8 & 0xff)]! ^
+      TABLES[0x100 | (high >>> 16 & 0xff)]! ^ TABLES[high >>> 24]! ^
+      TABLES[0x700 | (low & 0xff)]! ^ TABLES[0x600 | (low >>> 8 & 0xff)]! ^
+      TABLES[0x500 | (low >>> 16 & 0xff)]! ^ TABLES[0x400 | (low >>> 24)]!;
   }
   return crc;
 }

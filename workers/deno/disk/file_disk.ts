@@ -117,9 +117,6 @@ export class FileDisk implements Disk {
   constructor(folders: Folders, locks: readonly Deno.FsFile[]) {
     this.#folders = folders;
     this.#locks = locks;
-    // V8 discards all code compiled for typed arrays when a buffer with views is first freed. That is cheap now, and
-    // would take seconds at the first snapshot.
-    free(new Uint8Array(new ArrayBuffer(1)).subarray(0));
   }
 
   /** From now on, the operating system decides when the log's writes reach the disk. */
@@ -199,7 +196,7 @@ export class FileDisk implements Disk {
       case "append":
         await this.#append(op.file, op.offsetBytes, op.bytes);
         // Free the buffer now. The garbage collector would let a third of a large snapshot pile up.
-        if (disposableBytes.has(op.bytes)) free(op.bytes);
+        if (disposableBytes.has(op.bytes)) (op.bytes.buffer as ArrayBuffer).transfer(0);
         return;
       case "truncate":
         return await (await this.#opened(op.file)).truncate(op.sizeBytes);
@@ -332,10 +329,6 @@ export class FileDisk implements Disk {
     assert(/^[^/]+$/.test(base) && !base.endsWith(TEMPORARY_SUFFIX), `not a file name: ${name}`);
     return `${this.#directory(name)}/${base}`;
   }
-}
-
-function free(bytes: Uint8Array): void {
-  (bytes.buffer as ArrayBuffer).transfer(0);
 }
 
 function folderOf(name: string): keyof Folders {

@@ -54,7 +54,8 @@ export class OpenFile {
     const endBytes = this.#sizeBytes + bytes.length;
     if (bytes.length > SMALL_BYTES_MAX || endBytes <= this.#wholeBytes || !this.#reserve(bytes)) {
       for (let at = 0; at < bytes.length;) {
-        const rest = bytes.subarray(at);
+        // A snapshot's piece is freed after this. If it had a second view, V8 would then discard all compiled code.
+        const rest = at === 0 ? bytes : bytes.subarray(at);
         at += rest.length <= SYNCHRONOUS_BYTES_MAX
           ? this.#file.writeSync(rest)
           : await this.#file.write(rest);
