@@ -15,9 +15,9 @@ function makeTables(): Int32Array {
     for (let bit = 0; bit < 8; bit++) c = c & 1 ? (c >>> 1) ^ POLYNOMIAL : c >>> 1;
     tables[n] = c;
   }
-  for (let at = 256; at < tables.length; at++) {
-    const previous = tables[at - 256]!;
-    tables[at] = (previous >>> 8) ^ tables[previous & 0xff]!;
+  for (let index = 256; index < tables.length; index++) {
+    const previous = tables[index - 256]!;
+    tables[index] = (previous >>> 8) ^ tables[previous & 0xff]!;
   }
   return tables;
 }

@@ -52,7 +52,7 @@ pageTest(
     await waitForLeader(page);
     const first = await leaderName(page);
 
-    await expect(page.locator("h2")).toHaveText(/cluster, running/, { useInnerText: true });
+    await expect(page.locator("h2")).toHaveText(/cluster like etcd/, { useInnerText: true });
     await page.getByText("crash automatically").waitFor();
     await page.getByRole("button", { name: "Crash the leader" }).click();
     await page.locator(`[data-member=${first}][data-role=stopped]`).waitFor();

@@ -18,7 +18,7 @@ browserTest(
     await waitForLeader(page);
     const first = await leaderName(page);
 
-    await expect(page.locator("h2")).toHaveText(/cluster, running/, { useInnerText: true });
+    await expect(page.locator("h2")).toHaveText(/cluster like etcd/, { useInnerText: true });
     // What a small laptop's browser leaves of its screen.
     await page.setViewportSize({ width: 1366, height: 625 });
     const countdown = page.getByText("crash automatically");
