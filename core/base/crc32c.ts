@@ -57,8 +57,11 @@ export function crc32cOfPart(bytes: Uint8Array, start: number, end: number, prev
 export function crc32cOfView(view: DataView, start: number, end: number, previous: number): number {
   let crc = ~previous;
   let at = start;
-  for (let size; (size = Math.min(BLOCK_BYTES, end - at) & ~7) > 0; at += size) {
-    crc = checksumBlock(view, at, at + size, crc);
+  const wordsEnd = end - (end - start) % 8;
+  while (at < wordsEnd) {
+    const blockEnd = Math.min(at + BLOCK_BYTES, wordsEnd);
+    crc = checksumBlock(view, at, blockEnd, crc);
+    at = blockEnd;
   }
   for (; at < end; at++) crc = (crc >>> 8) ^ TABLES[(crc ^ view.getUint8(at)) & 0xff]!;
   return ~crc >>> 0;

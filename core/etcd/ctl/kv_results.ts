@@ -1,5 +1,6 @@
 // Reads the responses of the key-value store in place; the reverse of core/etcd/api/kv_responses.ts. For a large
 // range, the protobuf library would take longer than the member takes to answer. A test compares the two.
+// Unknown fields are skipped, because a later release of etcd may add some.
 
 import { EMPTY_BYTES } from "../../base/bytes.ts";
 import type { ClusterId, MemberId } from "../../base/ids.ts";
@@ -43,7 +44,7 @@ function readResponse(reader: ProtoReader, kind: Kind): { header: ResponseHeader
     else if (kind === "deleteRange" && field === 2) count = reader.signed();
     else if (kind === "txn" && field === 2) succeeded = reader.bool();
     else if (kind === "txn" && field === 3) responses.push(reader.nested(readOperation));
-    else reader.skip(); // a field of a later release
+    else reader.skip();
   }
   const { revision } = header;
   switch (kind) {

@@ -46,7 +46,7 @@ interface Props {
   /** The code has long lines. */
   readonly wide?: boolean;
   readonly text: WriteStrings;
-  /** Above the code. It receives the query of a link whose code is shown. */
+  /** Above the code. While the editor shows a link's code, it receives that link's query. */
   readonly head: Snippet<[URLSearchParams | undefined]>;
   /** The side panel shown when no run is. It receives a callback that shows a run on the stage. */
   readonly sheet: Snippet<[(run: ShownRun) => void]>;
@@ -126,7 +126,7 @@ $effect(() => {
   const { query } = router.place;
   untrack(() => page.act(draft.openLink(query)));
 });
-// The address no longer holds what the editor shows. A link that opens later keeps its address, so that Back leaves it.
+// An edit clears the link from the address. A link that opens later keeps its address, so that Back leaves it.
 $effect(() => {
   if (draft.touched) untrack(() => router.scope.keepQuery(new URLSearchParams()));
 });

@@ -38,8 +38,8 @@ export function tallyAnswers(answers: readonly boolean[]): Tally | null {
 }
 
 /**
- * Lists the closed questions. Those whose answer caused a violation come first. The rest of the order is by wrong
- * answers, of which unsafe ones weigh more.
+ * Lists the closed questions. A question comes first if an answer to it caused a violation. The rest are ranked by
+ * wrong answers, and unsafe ones weigh more.
  */
 export function discussionTopics(games: readonly Game[]): readonly Topic[] {
   const open = new Set(games.flatMap((game) => game.open.map(topicKey)));

@@ -59,7 +59,7 @@ const PORT_MAX = 65_535;
 /** The `2380` of `http://db1:2380`. */
 const PORT = /(?<=:)\d+$/;
 
-/** The first URL of a list whose port does not exist. etcd parses it, and fails only when it listens or dials. */
+/** A list's first URL with a port above 65535. etcd parses it, and fails only when it listens or dials. */
 export function urlBeyondPorts(list: string): string | undefined {
   return list.split(",").find((url) => Number(PORT.exec(url.trim())?.[0]) > PORT_MAX);
 }
