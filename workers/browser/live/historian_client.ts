@@ -10,6 +10,9 @@ import type { HistorianControl } from "./historian.ts";
 
 type Control = Remote<HistorianControl>;
 
+/** The worker reported an error, as it does when its download fails. */
+class WorkerFailure extends Failure {}
+
 export class HistorianClient {
   #worker: Worker | null = null;
   /** Resolves when the worker has loaded; null before the first question and after a failed start. */
@@ -25,8 +28,16 @@ export class HistorianClient {
     else this.#control.listen(member, transfer(port, [port])).catch(() => {});
   }
 
-  /** Starts the worker if necessary, so each question is another attempt after a failed download. */
+  /**
+   * Starts the worker if necessary, so each question is another attempt after a failed download. The page also
+   * asks in the background, and a download that began before this question does not count as its attempt.
+   */
   async ask<T>(question: (control: Control) => Promise<T>): Promise<T> {
+    if (this.#loading !== null) {
+      await this.#loading.catch((error) => {
+        if (!(error instanceof WorkerFailure)) throw error;
+      });
+    }
     if (!this.#isClosed) await (this.#loading ??= this.#load());
     if (this.#isClosed) throw new Failure(TAB_REASONS.closed());
     return await this.#wait(question(this.#control!));
@@ -51,7 +62,7 @@ export class HistorianClient {
     this.#worker = worker;
     worker.onerror = (event) => {
       for (const reject of this.#pendingRejects) {
-        reject(new Failure(TAB_REASONS.historyFailed(workerError(event))));
+        reject(new WorkerFailure(TAB_REASONS.historyFailed(workerError(event))));
       }
     };
     const control = wrap<HistorianControl>(worker);
