@@ -24,13 +24,29 @@ packageTest("the README's command installs a package with licences and without s
   // Students' starter projects are sources, some in TypeScript.
   const others = paths.filter((path) => !path.startsWith("extras/graders/content/languages/"));
   assert.deepEqual(others.filter((path) => /^tests|^node_modules|\.ts$|\.svelte$|build\//.test(path)), []);
-  for (const path of ["dist/licenses.md", "lib/licenses.md", "LICENSE"]) assert(paths.includes(path), path);
+  for (const path of ["dist/licenses.md", "lib/licenses.md", "lib/ctl-licenses.md", "LICENSE"]) {
+    assert(paths.includes(path), path);
+  }
   const notices = await machine.run("tar xzOf flotilla-*.tgz package/dist/licenses.md");
   // Only workers bundle the last two.
   for (const name of ["svelte", "unbash", "@gabrielbryk/jq-ts"]) {
     assert(notices.includes(`## ${name} - `), name);
   }
   assert.match(await machine.run("flotilla sizing 3+2"), /^Survives losing any two members/m);
+});
+
+packageTest("the installed ctl starts without Node's modules, which are slow to load", async () => {
+  await machine.run(
+    "mkdir started; tar xzf flotilla-*.tgz -C started --strip-components=3 package/lib/members",
+  );
+  const imported = new Set(["./ctl.js"]);
+  for (const path of imported) {
+    assert.doesNotMatch(path, /^node:/);
+    const code = await Deno.readTextFile(`${machine.root}/started/${path}`);
+    for (const [, next] of code.matchAll(/^import (?:.* from )?"(.+)";$/gm)) imported.add(next);
+  }
+
+  assert(imported.size > 1);
 });
 
 packageTest("the package has no build script, so npm advises no setting", async () => {

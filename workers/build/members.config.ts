@@ -12,36 +12,40 @@ import { bundleName } from "../command/deno_arguments.js";
 /** With slashes on Windows too, as in Vite's module ids. */
 const ROOT = normalizePath(fileURLToPath(new URL("../..", import.meta.url)));
 
-const input = Object.assign(
-  {},
-  ...COMMAND_NAMES.map((name) => entriesOf(bundleName(name), commandNamed(name))),
-);
-const assets = COMMAND_NAMES.flatMap((name) => commandNamed(name).assets ?? []);
-
-export default defineConfig({
-  root: ROOT,
-  publicDir: false,
-  logLevel: "warn",
-  plugins: [copyAssets(assets, "members/"), LIGHT_SCHEMAS],
-  ssr: { noExternal: true, target: "node" },
-  build: {
-    ssr: true,
-    ssrEmitAssets: true,
-    outDir: "lib",
-    emptyOutDir: true,
-    target: "es2023",
-    minify: false,
-    license: { fileName: "licenses.md" },
-    rolldownOptions: {
-      input,
-      treeshake: PURE_CORE,
-      output: {
-        entryFileNames: "members/[name].js",
-        chunkFileNames: "members/shared-[hash].js",
-        // A process keeps the text of its files, twice as large with a single character beyond Latin-1.
-        charset: "ascii",
-        comments: { legal: true, annotation: false, jsdoc: false },
+/**
+ * Commands that are built together share chunks. `ctl` runs only for a moment, and would also load what the others
+ * put into those chunks, so the mode "ctl" builds it afterwards, alone.
+ */
+export default defineConfig(({ mode }) => {
+  const isCtl = mode === "ctl";
+  const names = COMMAND_NAMES.filter((name) => (name === "ctl") === isCtl);
+  const input = Object.assign({}, ...names.map((name) => entriesOf(bundleName(name), commandNamed(name))));
+  const assets = names.flatMap((name) => commandNamed(name).assets ?? []);
+  return {
+    root: ROOT,
+    publicDir: false,
+    logLevel: "warn",
+    plugins: [copyAssets(assets, "members/"), LIGHT_SCHEMAS],
+    ssr: { noExternal: true, target: "node" },
+    build: {
+      ssr: true,
+      ssrEmitAssets: true,
+      outDir: "lib",
+      emptyOutDir: !isCtl,
+      target: "es2023",
+      minify: false,
+      license: { fileName: isCtl ? "ctl-licenses.md" : "licenses.md" },
+      rolldownOptions: {
+        input,
+        treeshake: PURE_CORE,
+        output: {
+          entryFileNames: "members/[name].js",
+          chunkFileNames: "members/shared-[hash].js",
+          // A process keeps the text of its files, twice as large with a single character beyond Latin-1.
+          charset: "ascii",
+          comments: { legal: true, annotation: false, jsdoc: false },
+        },
       },
     },
-  },
+  };
 });

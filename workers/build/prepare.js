@@ -25,7 +25,9 @@ const { build } = await import("vite");
 // Suppress the timing warnings that slow machines trigger.
 const quiet = { rolldownOptions: { checks: { pluginTimings: false } } };
 await build({ configFile: pathOf("vite.config.ts"), logLevel: "warn", build: quiet });
-await build({ configFile: pathOf("workers/build/members.config.ts"), build: quiet });
+for (const mode of ["production", "ctl"]) {
+  await build({ configFile: pathOf("workers/build/members.config.ts"), mode, build: quiet });
+}
 if (isPacking) stripManifest();
 
 /** The second time for a Git URL has the same command, but npm's project is then the user's, and not this one. */
