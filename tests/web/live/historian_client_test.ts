@@ -6,7 +6,7 @@ import { expose } from "comlink";
 import { Historian } from "#workers/browser/live/historian.ts";
 import { HistorianClient } from "#workers/browser/live/historian_client.ts";
 
-/** A client whose downloads end as given, in order, once `end` is called. */
+/** Creates a client with fake workers. After `end()`, each download has the next of these outcomes. */
 function downloading(...outcomes: ("loads" | "fails")[]) {
   const { Worker } = globalThis;
   const { promise: ended, resolve: end } = Promise.withResolvers<void>();
