@@ -24,8 +24,7 @@ const NO_HEADER: ResponseHeader = {
 };
 
 /**
- * Keys and values share the memory of `bytes`. Unknown fields are skipped, as protobuf requires: a newer etcd
- * may add some.
+ * Keys and values share the memory of `bytes`.
  * @throws MalformedBytes if the bytes are not such a response.
  */
 export function decodeResponse(bytes: Uint8Array, kind: Kind): MemberAnswer {
